@@ -170,6 +170,15 @@ type Quota struct {
 	LastDay       Spent    `json:"last_day" doc:"Usage on the last day on which the agent made a payout"`
 	LastMonth     Spent    `json:"last_month" doc:"Usage in the last month in which the agent made a payout"`
 	Zone          string   `json:"zone,omitempty" doc:"IANA time zone that defines these days and months" example:"Asia/Shanghai"`
+
+	Tighter *[]TighterLimit `json:"tighter_limits,omitempty" doc:"Limits of the policy that stop the agent below this quota. Returned only to the console" maxItems:"16"`
+}
+
+// TighterLimit is a limit of the policy that is below an agent's quota.
+type TighterLimit struct {
+	Key     string `json:"key" doc:"Key of the policy that raises it" example:"amount_max"`
+	Amount  *Money `json:"amount,omitempty" doc:"Omitted if the key is not set, or is a share"`
+	Percent string `json:"percent,omitempty" doc:"Share of the order's total" example:"30"`
 }
 
 // QuotaUse is what is used in a day or month.

@@ -183,6 +183,9 @@ type Payout struct {
 	InDoubt       bool           `json:"in_doubt,omitempty" doc:"Whether its provider may have paid it or may still do so: a person ended the payout, or the statement that showed its failure was withdrawn"`
 	Misdirected   bool           `json:"misdirected,omitempty" doc:"Whether the payout is PAID, but a dispute found that it did not reach the customer"`
 	MaybePaidBack bool           `json:"maybe_paid_back,omitempty" doc:"Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval"`
+	NotKept       bool           `json:"not_kept,omitempty" doc:"Whether the payout is PAID, but the customer does not have its money: it was misdirected, came back, or was paid back in full"`
+
+	PlatformDecides bool `json:"platform_decides,omitempty" doc:"For an owner, whether to approve or reject it as the platform, if they have that role too. Returned only to the console, by get-payout"`
 
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"What is left of the order's allowance, if the payout is replaceable but its amount no longer fits. Returned only by get-payout"`
 	PaidLater     string `json:"paid_later_payout_no,omitempty" doc:"If the payout is replaceable, a paid one on the same order that was requested after its chain began. Returned only by get-payout"`

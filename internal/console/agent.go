@@ -91,7 +91,7 @@ func showAgent(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view.Tighter = v.tighterLimits(p, &q)
+	view.Tighter = v.tighterLimits(&q)
 	view.Limits = v.tighterForm(p, view.Tighter)
 	return view, nil
 }

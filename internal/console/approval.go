@@ -3,7 +3,6 @@ package console
 import (
 	"net/url"
 	"slices"
-	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -90,7 +89,7 @@ func (v *visit) decider(no string) client.Merchant {
 	}
 	owner := v.owner.Merchant(v.merchant.ID())
 	p, err := owner.Payout(v.Context(), no)
-	if err == nil && (strings.HasPrefix(p.RequestedBy, string(domain.RoleOwner)) || p.Waiting != nil && p.Waiting.MayReject && !p.Waiting.MayApprove) {
+	if err == nil && p.PlatformDecides {
 		return v.administrator.Merchant(owner.ID())
 	}
 	return owner

@@ -57,10 +57,7 @@ func (e earlierPayout) AwaitsSending() bool {
 }
 
 // IsPaid reports whether the customer has the money, as far as anything is proved.
-func (e earlierPayout) IsPaid() bool {
-	allBack := amountOf(e.Recovered) == e.Money.Amount
-	return e.Status == string(domain.Paid) && !e.Misdirected && !e.MaybePaidBack && !allBack
-}
+func (e earlierPayout) IsPaid() bool { return e.Status == string(domain.Paid) && !e.NotKept }
 
 // IsDisputed reports whether an open case doubts the payout's arrival.
 func (e earlierPayout) IsDisputed() bool { return isDisputed(&e.Payout) }

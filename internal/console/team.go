@@ -179,7 +179,7 @@ func showTeam(v *visit) (any, error) {
 	}
 	err = v.quotasOf(view.Agents)
 	for i, a := range view.Agents {
-		view.Agents[i].Tighter = v.tighterLimits(p, a.Quota)
+		view.Agents[i].Tighter = v.tighterLimits(a.Quota)
 	}
 	return view, err
 }

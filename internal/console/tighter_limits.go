@@ -1,12 +1,10 @@
 package console
 
 import (
-	"math"
 	"slices"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/internal/policy"
 )
 
 // An owner sets one figure for an agent: the quota per payout, which is how much they may pay without
@@ -18,45 +16,27 @@ type tighterLimit struct {
 	Text string
 }
 
-// tighterLimits returns the limits that are below a quota. There are none without a quota, which may be nil.
-func (v *visit) tighterLimits(p *domain.Policy, q *types.Quota) (all []tighterLimit) {
+// tighterLimits describes the limits that are below a quota, which may be nil.
+func (v *visit) tighterLimits(q *types.Quota) (all []tighterLimit) {
 	if q == nil {
 		return nil
 	}
-	figure := figureOf(q)
-	for _, k := range policy.MainLimits(p) {
-		switch limit := k.Amount(p); {
-		case !k.Console.CapsPayout:
-		case limit == nil && k.Name == reviewKey:
-			all = append(all, tighterLimit{k.Name, v.say("team.tighter.typed")})
-		case limit != nil && limit.Minor < figure:
-			all = append(all, tighterLimit{k.Name, v.say("team.tighter."+k.Name, "amount", amounts(limit.String()))})
+	for _, limit := range domain.Each(q.Tighter) {
+		name, amount := "team.tighter."+limit.Key, ""
+		if limit.Amount != nil {
+			amount = amounts(limit.Amount.Currency + " " + limit.Amount.Amount)
 		}
-	}
-	if share := p.OrderPercentMax; share != nil && share.Of(100) < 100 { // nobody expects to pay more than the order
-		all = append(all, tighterLimit{"order_percent_max", v.say("team.tighter.order_percent_max", "percent", share.String())})
-	}
-	switch share, floor := p.ApprovalPercent, p.ApprovalFloor; {
-	case share == nil:
-	case floor == nil:
-		all = append(all, tighterLimit{"approval_floor", v.say("team.tighter.share", "percent", share.String())})
-	case floor.Minor < figure:
-		text := v.say("team.tighter.share.floor", "percent", share.String(), "amount", amounts(floor.String()))
-		all = append(all, tighterLimit{"approval_floor", text})
+		switch {
+		case limit.Key == reviewKey && amount == "":
+			name = "team.tighter.typed"
+		case limit.Key == "approval_floor" && amount == "":
+			name = "team.tighter.share"
+		case limit.Key == "approval_floor":
+			name = "team.tighter.share.floor"
+		}
+		all = append(all, tighterLimit{limit.Key, v.say(name, "amount", amount, "percent", limit.Percent)})
 	}
 	return all
-}
-
-// figureOf returns the most that a quota allows for one payout, in minor units.
-func figureOf(q *types.Quota) int64 {
-	figure := int64(math.MaxInt64)
-	for _, limit := range []*types.Money{q.PerPayout, q.DailyAmount, q.MonthlyAmount} {
-		if limit != nil {
-			m, _ := domain.ParseMoney(limit.Amount, domain.Currency(limit.Currency)) // the API wrote it
-			figure = min(figure, m.Minor)
-		}
-	}
-	return figure
 }
 
 // tighterForm has the fields of those limits. It is nil if there are none, or the person cannot change them.

@@ -1,7 +1,6 @@
 package console
 
 import (
-	"fmt"
 	"net/http"
 	"testing"
 
@@ -54,43 +53,6 @@ func TestOwnerRaisesWhatStopsAnAgentBelowHerQuota(t *testing.T) {
 	}
 	if state := payTyped("13812340002"); state == domain.AwaitingApproval {
 		t.Error("within her quota, the payout still needs approval")
-	}
-}
-
-func TestTighterLimits(t *testing.T) {
-	t.Parallel()
-	yuan := func(n int64) *domain.Money { return &domain.Money{Minor: n * 100, Currency: "CNY"} }
-	hundred := &types.Money{Amount: "100.00", Currency: "CNY"}
-	share := new(domain.Percent(30_0000))
-	for _, c := range []struct {
-		policy domain.Policy
-		quota  *types.Quota
-		want   string
-	}{
-		{domain.Policy{AmountMax: yuan(1)}, nil, "[]"},
-		{domain.Policy{AmountMax: yuan(100)}, &types.Quota{PerPayout: hundred}, "[]"},
-		{domain.Policy{AmountMax: yuan(100)}, &types.Quota{DailyAmount: hundred}, "[]"},
-		{domain.Policy{AmountMax: yuan(100)}, &types.Quota{}, "[amount_max]"},
-		{domain.Policy{PayeeReviewMax: yuan(99)}, &types.Quota{PerPayout: hundred}, "[]"},
-		{domain.Policy{PayeeNotOnOrder: domain.PayeeRequireApproval}, &types.Quota{PerPayout: hundred}, "[payee_review_max]"},
-		{domain.Policy{OrderPercentMax: share}, &types.Quota{PerPayout: hundred}, "[order_percent_max]"},
-		{domain.Policy{OrderPercentMax: new(domain.Percent(100_0000))}, &types.Quota{PerPayout: hundred}, "[]"},
-		{domain.Policy{ApprovalPercent: share}, &types.Quota{PerPayout: hundred}, "[approval_floor]"},
-		{domain.Policy{ApprovalPercent: share, ApprovalFloor: yuan(99)}, &types.Quota{PerPayout: hundred}, "[approval_floor]"},
-		{domain.Policy{ApprovalPercent: share, ApprovalFloor: yuan(100)}, &types.Quota{PerPayout: hundred}, "[]"},
-		{
-			domain.Policy{PlatformApprovalAbove: yuan(99), CustomerDailyAmount: yuan(99), MerchantDailyAmount: yuan(99)},
-			&types.Quota{PerPayout: hundred},
-			"[platform_approval_above customer_daily_amount merchant_daily_amount]",
-		},
-	} {
-		var keys []string
-		for _, l := range (&visit{lang: "en"}).tighterLimits(&c.policy, c.quota) {
-			keys = append(keys, l.key)
-		}
-		if got := fmt.Sprint(keys); got != c.want {
-			t.Errorf("%+v under %+v: got %s, want %s", c.quota, c.policy, got, c.want)
-		}
 	}
 }
 

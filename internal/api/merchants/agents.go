@@ -103,7 +103,7 @@ func (s *Handlers) quotaRoutes() {
 		OperationID: "list-quotas", Method: http.MethodGet, Path: path,
 		Summary: "List quotas with used and remaining amounts", Tags: []string{"quotas"},
 	}, func(ctx context.Context, c *route.Call, in *query.PageInput) (*query.Result[types.Quotas], error) {
-		return s.quotas(ctx, quota.Filter{Merchant: c.Merchant, Agents: true, Present: true}, in.Paged)
+		return s.quotas(ctx, c, quota.Filter{Merchant: c.Merchant, Agents: true, Present: true}, in.Paged)
 	})
 	route.Add(s.router, huma.Operation{
 		OperationID: "get-quota", Method: http.MethodGet, Path: path + "/{agent}",
@@ -113,7 +113,7 @@ func (s *Handlers) quotaRoutes() {
 		query.Fresh
 	},
 	) (*query.Result[types.Quota], error) {
-		page, err := s.quotas(ctx, quota.Filter{Merchant: c.Merchant, Account: in.Agent}, query.Paged{Fresh: in.Fresh, Limit: 1})
+		page, err := s.quotas(ctx, c, quota.Filter{Merchant: c.Merchant, Account: in.Agent}, query.Paged{Fresh: in.Fresh, Limit: 1})
 		if err != nil {
 			return nil, err
 		}
@@ -159,7 +159,7 @@ func (s *Handlers) quotaVerb(method, id, path, summary string, command func(agen
 	})
 }
 
-func (s *Handlers) quotas(ctx context.Context, f quota.Filter, p query.Paged) (*query.Result[types.Quotas], error) {
+func (s *Handlers) quotas(ctx context.Context, c *route.Call, f quota.Filter, p query.Paged) (*query.Result[types.Quotas], error) {
 	if err := s.Wait(ctx, p.Fresh, quota.Name); err != nil {
 		return nil, err
 	}
@@ -182,7 +182,14 @@ func (s *Handlers) quotas(ctx context.Context, f quota.Filter, p query.Paged) (*
 		}
 		out.Body.Quotas[i] = q
 	}
-	return out, nil
+	if !c.FromConsole() {
+		return out, nil
+	}
+	next, err := s.nextPolicy(ctx, c)
+	for i := range page.Rows {
+		out.Body.Quotas[i].Tighter = tighterLimits(next, &page.Rows[i])
+	}
+	return out, err
 }
 
 func quotaUse(w quota.Window, currency string) types.QuotaUse {

@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/api/query"
 	"github.com/amends-ledger/amends/internal/api/route"
+	"github.com/amends-ledger/amends/internal/payout"
 	"github.com/amends-ledger/amends/projections/records"
 )
 
@@ -138,6 +139,7 @@ func (s *Handlers) recordRoutes() {
 				w.BlockedBy = s.approvalRefusals(ctx, c, &body)
 			}
 		}
+		body.PlatformDecides = c.FromConsole() && c.Actor.Role == domain.RoleOwner && payout.PlatformDecides(&body)
 		if w := body.Waiting; w != nil && w.For == "code" {
 			w.ResendAt = s.resendAt(ctx, c.Merchant, body.PayoutNo, cmp.Or(w.Approver, body.RequestedBy))
 			if c.Interface == "console" { // as above

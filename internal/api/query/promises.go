@@ -7,6 +7,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/derive/promise"
+	"github.com/amends-ledger/amends/internal/payout"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/records"
 )
@@ -35,6 +36,7 @@ func (s *Reader) Payouts(ctx context.Context, rows []records.Record) ([]types.Pa
 		return nil, err
 	}
 	for i := range all {
+		all[i].NotKept = payout.IsNotKept(&all[i])
 		if all[i].Closed, err = s.closing(ctx, &all[i]); err != nil {
 			return nil, err
 		}
