@@ -8,11 +8,8 @@ import (
 
 const accessPath = "/access"
 
-// accessPage shows auditors who can act in which role and pay how much, and who changed that.
-var accessPage = page{
-	name: "access", path: accessPath, everywhere: true, needs: []string{"list-access-changes", "list-members"},
-	get: showAccess,
-}
+// accessHandler shows auditors who can act in which role and pay how much, and who changed that.
+var accessHandler = handler{of: &accessPage, get: showAccess}
 
 type accessView struct {
 	Tabs    []choice

@@ -7,13 +7,11 @@ import (
 	"github.com/amends-ledger/amends/internal/text/qr"
 )
 
-// accountPage shows who is logged in, and manages their password, authenticator app and sessions.
-var accountPage = page{
-	name: "account", path: "/account", anyOwnShop: true, needs: []string{"get-caller"},
-	does:    map[string]string{"totp enroll": "/account"},
-	actions: []string{"password", "enrol", "confirm", "end"},
-	get:     showAccount,
-	post:    func(v *visit) (any, error) { return v.orShow(showAccount)(v.actOnAccount()) },
+// accountHandler shows who is logged in, and manages their password, authenticator app and sessions.
+var accountHandler = handler{
+	of: &accountPage, actions: []string{"password", "enrol", "confirm", "end"},
+	get:  showAccount,
+	post: func(v *visit) (any, error) { return v.orShow(showAccount)(v.actOnAccount()) },
 }
 
 type accountView struct {

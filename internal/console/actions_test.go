@@ -92,7 +92,7 @@ func rowsOf(page, action string) []actionRow {
 func TestEveryActionHasItsRow(t *testing.T) {
 	t.Parallel()
 	exists := map[string]bool{}
-	for _, p := range table() {
+	for _, p := range allPages() {
 		actions := p.actions
 		if actions == nil && p.post != nil {
 			actions = []string{anyAction}

@@ -12,10 +12,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// agentPage is one agent: what it may do and pay, and where its codes go.
-var agentPage = page{
-	name: "agent", path: "/team/{agent}", needs: []string{"list-agents", "get-quota"},
-	does:    map[string]string{"agent grant": "/team/{1}", "quota set": "/team/{1}", "quota enable": "/team/{1}"},
+// agentHandler is one agent: what it may do and pay, and where its codes go.
+var agentHandler = handler{
+	of:      &agentPage,
 	actions: []string{"grant", "quota", "enable", "disable", "delete_quota", "phone", "remove", "invite", "limits"},
 	get:     showAgent,
 	post: func(v *visit) (any, error) {

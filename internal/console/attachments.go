@@ -11,9 +11,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// attachmentPage downloads a file that is attached to a payout or to one of its cases.
-var attachmentPage = page{
-	name: "attachment", path: "/records/{payout}/attachments/{attachment}", needs: []string{"get-attachment"},
+// attachmentHandler downloads a file that is attached to a payout or to one of its cases.
+var attachmentHandler = handler{
+	of: &attachmentPage,
 	get: func(v *visit) (any, error) {
 		file, err := v.merchant.DownloadAttachment(v.Context(), v.PathValue("payout"), v.PathValue("attachment"))
 		if err != nil {

@@ -10,11 +10,10 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// batchPage is where the payouts of a table stand, and takes their code.
-var batchPage = page{
-	name: "batch", path: "/several/{batch}", under: "pay", needs: []string{"get-batch"},
-	actions: []string{"confirm", "resend", "cancel"},
-	get:     showBatch,
+// batchHandler is where the payouts of a table stand, and takes their code.
+var batchHandler = handler{
+	of: &batchPage, actions: []string{"confirm", "resend", "cancel"},
+	get: showBatch,
 	post: func(v *visit) (any, error) {
 		err := v.actOnBatch()
 		if err == nil {

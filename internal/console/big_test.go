@@ -114,7 +114,7 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 		"the last agents":       get(boss, "/console/team?cursor=agent-099"),
 		"an agent":              get(boss, "/console/team/amy"),
 	}
-	for _, p := range table() {
+	for _, p := range allPages() {
 		if !strings.Contains(p.path, "{") {
 			for role, b := range map[string]*browser{"owner": boss, "agent": amy, "platform": market} {
 				if seenBy(role, &p) {

@@ -12,18 +12,17 @@ import (
 	"github.com/amends-ledger/amends/internal/dispute/narrative"
 )
 
-// casePage is one dispute case: what the ledger proves, what each side says, the attachments and the outcome.
-var casePage = page{
-	name: "case", path: casesPath + "/{case}", needs: []string{"get-dispute", "replay-payout", "list-attachments"},
-	does:    map[string]string{"disputes show": casesPath + "/{1}"},
+// caseHandler is one dispute case: what the ledger proves, what each side says, the attachments and the outcome.
+var caseHandler = handler{
+	of:      &casePage,
 	actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest", "rest_elsewhere"},
 	get:     showCase,
 	post:    func(v *visit) (any, error) { return v.orShow(showCase)(v.actOnCase()) },
 }
 
-// caseDocumentPage is a printable document of a case: "file" or "copy".
-var caseDocumentPage = page{
-	name: "casedocument", path: casesPath + "/{case}/{document}", needs: []string{"get-dispute-document"},
+// caseDocumentHandler is a printable document of a case: "file" or "copy".
+var caseDocumentHandler = handler{
+	of: &caseDocumentPage,
 	get: func(v *visit) (any, error) {
 		forCustomer, known := map[string]bool{"file": false, "copy": true}[v.PathValue("document")]
 		if !known {

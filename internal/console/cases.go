@@ -13,12 +13,8 @@ import (
 
 const casesPath = "/cases"
 
-// casesPage is the queue of dispute cases. Open ones are ordered by deadline, so overdue ones come first.
-var casesPage = page{
-	name: "cases", path: casesPath, everywhere: true, needs: []string{"list-disputes"},
-	does: map[string]string{"disputes ls": casesPath},
-	get:  showCases,
-}
+// casesHandler is the queue of dispute cases. Open ones are ordered by deadline, so overdue ones come first.
+var casesHandler = handler{of: &casesPage, get: showCases}
 
 // caseStates are the queue's tabs. The first one is the default.
 var caseStates = []string{"open", "unsettled", "resolved"}

@@ -20,12 +20,10 @@ const (
 	settingPrefix   = "set." // of the form's field for a provider's setting
 )
 
-// connectionsPage lists the ledger's providers by purpose.
-var connectionsPage = page{
-	name: "connections", path: connectionsPath, needs: []string{"list-connections", "get-sms-provider"},
-	does:    map[string]string{"rails add": connectionsPath, "sms add": connectionsPath, "notices add": connectionsPath},
-	actions: []string{"confirm_sms"},
-	get:     showConnections,
+// connectionsHandler lists the ledger's providers by purpose.
+var connectionsHandler = handler{
+	of: &connectionsPage, actions: []string{"confirm_sms"},
+	get: showConnections,
 	post: func(v *visit) (any, error) {
 		err := v.confirmTestSMS()
 		if err == nil {
@@ -82,10 +80,9 @@ type connectionGroup struct {
 	Saved                []types.Connection
 }
 
-// connectPage adds or changes a connection. Its form is made of the kind's declared settings.
-var connectPage = page{
-	name: "connect", path: connectionsPath + "/{kind}", needs: []string{"list-connections", "save-connection"},
-	actions: []string{"save", "remove", "recovery_key"},
+// connectHandler adds or changes a connection. Its form is made of the kind's declared settings.
+var connectHandler = handler{
+	of: &connectPage, actions: []string{"save", "remove", "recovery_key"},
 	get: func(v *visit) (any, error) {
 		view, err := v.connectForm()
 		if err != nil {
@@ -144,6 +141,8 @@ type connectView struct {
 	Password    bool // the person has one, and not an identity provider
 	Factor      bool // the person has a second factor
 }
+
+func (c *connectView) HelpTopic() string { return c.Group }
 
 type settingField struct {
 	types.ConnectionSetting

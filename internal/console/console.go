@@ -3,6 +3,7 @@ package console
 import (
 	"context"
 	"errors"
+	"io/fs"
 	"log/slog"
 	"maps"
 	"net/http"
@@ -71,8 +72,8 @@ type Console struct {
 	o       Options
 	pages   []page
 	assets  *assets
-	screens map[string]screen // by language and template
-	gates   []*gate
+	screens map[string]pageTemplate // by language and template
+	posts   []string                // the paths below Root that accept a form. TestForms must reach each one
 	mux     *http.ServeMux
 	guard   *http.CrossOriginProtection
 	now     func() time.Time
@@ -80,8 +81,8 @@ type Console struct {
 	exportSoon, warningsTimeout, viewWait time.Duration // tests raise them, so that they do not depend on speed
 }
 
-// New makes a console.
-func New(o Options) (*Console, error) {
+// newShell makes a console of its screens. shared has the templates/parts*.html that several of them use.
+func newShell(o Options, shared fs.FS, screens []screen) (*Console, error) {
 	if o.API == nil {
 		return nil, errors.New("console: Options.API is required")
 	}
@@ -94,54 +95,56 @@ func New(o Options) (*Console, error) {
 	if o.Steps == nil {
 		o.Steps = &memorySteps{now: o.Clock.Now}
 	}
-	c := &Console{o: o, pages: table(), mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: o.Clock.Now}
+	c := &Console{o: o, mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: o.Clock.Now}
 	c.exportSoon, c.warningsTimeout, c.viewWait = exportSoon, warningsTimeout, viewWait
 	var err error
-	if c.gates, err = newGates(o.Providers, c.now); err != nil {
+	if c.pages, err = handledPages(screens); err != nil {
 		return nil, err
 	}
 	if c.assets, err = loadAssets(); err != nil {
 		return nil, err
 	}
-	if c.screens, err = c.parse(templateFiles); err != nil {
+	if err = c.parse(templateFiles, shared, screens); err != nil {
 		return nil, err
 	}
-	c.routes()
-	return c, nil
+	return c, c.routes(screens)
 }
 
 // routes are the pages of the table, and what is none of them.
-func (c *Console) routes() {
-	c.mux.HandleFunc("GET "+Root+"/static/{name}", c.assets.serve)
-	c.mux.HandleFunc("GET "+Root+"/live", c.live)
-	c.mux.HandleFunc("GET "+Root+"/login", c.showLogin)
-	c.mux.HandleFunc("GET "+Root+"/login/{provider}", c.toProvider)
-	c.mux.HandleFunc("GET "+Root+"/login/{provider}/back", c.fromProvider)
-	c.mux.HandleFunc("GET "+Root+joinPath, c.join)
-	c.mux.HandleFunc("GET "+Root+"/demo", c.demoLogin)
+func (c *Console) routes(screens []screen) error {
+	all := map[string]http.HandlerFunc{
+		"GET /static/{name}": c.assets.serve, "GET /live": c.live, "POST /language": c.chooseLanguage, "POST /step-up": c.stepUp,
+	}
+	for _, s := range screens {
+		if s.routes == nil {
+			continue
+		}
+		own, err := s.routes(c)
+		if err != nil {
+			return err
+		}
+		maps.Copy(all, own)
+	}
+	for i := range c.pages {
+		p := &c.pages[i]
+		all["GET "+p.path] = func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) }
+		if p.post != nil {
+			all["POST "+p.path] = all["GET "+p.path]
+		}
+	}
+	for pattern, serve := range all {
+		method, path, _ := strings.Cut(pattern, " ")
+		c.mux.HandleFunc(method+" "+Root+path, serve)
+		if method == http.MethodPost {
+			c.posts = append(c.posts, path)
+		}
+	}
 	c.mux.HandleFunc("GET "+panel.Path, c.panelFrame)
 	c.mux.HandleFunc(Root+"/pay/{payout}", toPayout)
 	c.mux.HandleFunc(Root+"/records/{payout}/link", toPayout)
-	for i := range c.pages {
-		p := &c.pages[i]
-		c.mux.HandleFunc("GET "+Root+p.path, func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) })
-	}
-	for path, handler := range c.postRoutes() {
-		c.mux.HandleFunc("POST "+Root+path, handler)
-	}
 	c.mux.HandleFunc(Root+"/", func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, &home) })
 	c.mux.HandleFunc(Root, func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, &home) })
-}
-
-// postRoutes are all paths below Root that accept a form. TestForms must reach each one.
-func (c *Console) postRoutes() map[string]http.HandlerFunc {
-	all := map[string]http.HandlerFunc{"/language": c.chooseLanguage, "/login": c.logIn, "/logout": c.logOut, "/demo": c.demoLogin, "/step-up": c.stepUp, joinPath: c.join}
-	for i := range c.pages {
-		if p := &c.pages[i]; p.post != nil {
-			all[p.path] = func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) }
-		}
-	}
-	return all
+	return nil
 }
 
 // ownContent lets a page load and reach nothing but what is ours.

@@ -276,13 +276,14 @@ var (
 // formsWithValues reads the templates. It returns the forms that have "edit-form", and the others in which
 // a visible control can have a value.
 func formsWithValues(t *testing.T) (editing, filled []string) {
-	names, err := fs.Glob(templateFiles, "templates/*.html")
+	all := allTemplates(t)
+	names, err := fs.Glob(all, "templates/*.html")
 	if err != nil {
 		t.Fatal(err)
 	}
 	parts, byFile := map[string]*parse.Tree{}, map[string]map[string]*parse.Tree{}
 	for _, name := range names {
-		text, err := templateFiles.ReadFile(name)
+		text, err := all.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
 		}

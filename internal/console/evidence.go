@@ -8,13 +8,12 @@ import (
 	"github.com/amends-ledger/amends/internal/dispute/evidence/bundle"
 )
 
-// evidencePage downloads a payout's evidence file, says how to verify it, and reveals the
+// evidenceHandler downloads a payout's evidence file, says how to verify it, and reveals the
 // customer's personal data to an auditor.
-var evidencePage = page{
-	name: "proof", path: "/records/{payout}/evidence", needs: []string{"get-payout", "get-evidence", "list-checkpoints"},
-	actions: []string{"download", "reveal", "reveal_file"},
-	get:     showEvidence,
-	post:    func(v *visit) (any, error) { return v.orShow(showEvidence)(v.actOnEvidence()) },
+var evidenceHandler = handler{
+	of: &evidencePage, actions: []string{"download", "reveal", "reveal_file"},
+	get:  showEvidence,
+	post: func(v *visit) (any, error) { return v.orShow(showEvidence)(v.actOnEvidence()) },
 }
 
 type evidenceView struct {

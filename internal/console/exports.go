@@ -17,10 +17,10 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// exportsPage lists the files that were asked for, and makes new ones. A file that is
+// exportsHandler lists the files that were asked for, and makes new ones. A file that is
 // written at once is the answer itself.
-var exportsPage = page{
-	name: "exports", path: "/exports", under: "records", needs: []string{"list-exports", "create-export"}, byCurrency: true,
+var exportsHandler = handler{
+	of: &exportsPage,
 	get: func(v *visit) (any, error) {
 		list, err := v.covered().Exports(v.Context())
 		view := &exportsView{Self: v.inScope(exportsPath)}
@@ -40,9 +40,9 @@ var exportsPage = page{
 	post: makeExport,
 }
 
-// exportPage is one of these files.
-var exportPage = page{
-	name: "export", path: "/exports/{export}", needs: []string{"get-export-file"}, byCurrency: true,
+// exportHandler is one of these files.
+var exportHandler = handler{
+	of: &exportPage,
 	get: func(v *visit) (any, error) {
 		e, err := v.covered().Export(v.Context(), v.PathValue("export"))
 		if err != nil {

@@ -14,10 +14,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// financePage closes a merchant's month in three steps: upload the statement, settle its differences, close the books.
-var financePage = page{
-	name: "finance", path: "/finance", needs: []string{"get-reconciliation", "list-statements"},
-	does:    map[string]string{"statement ls": "/finance"},
+// financeHandler closes a merchant's month in three steps: upload the statement, settle its differences, close the books.
+var financeHandler = handler{
+	of:      &financePage,
 	actions: []string{"break", "settle", "adjust", "reverse_entry", "close", "pair", "accept", "assign", "explain", "book", "undo", "withdraw"},
 	get:     showFinance,
 	post: func(v *visit) (any, error) {

@@ -10,13 +10,11 @@ import (
 
 const findingsPath = "/findings"
 
-// findingsPage lists a merchant's open audit findings. An auditor raises and closes them, and
+// findingsHandler lists a merchant's open audit findings. An auditor raises and closes them, and
 // opens a case from one that is about a payout.
-var findingsPage = page{
-	name: "findings", path: findingsPath, under: "cases", needs: []string{"list-findings"},
-	does:    map[string]string{"findings ls": findingsPath},
-	actions: []string{"raise", "finding"},
-	get:     showFindings,
+var findingsHandler = handler{
+	of: &findingsPage, actions: []string{"raise", "finding"},
+	get: showFindings,
 	post: func(v *visit) (any, error) {
 		act := v.closeTask
 		if v.action() == "raise" {

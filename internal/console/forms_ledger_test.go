@@ -136,14 +136,15 @@ var ledgerStates = []ledgerState{
 // markedTemplates are the templates with a data-source attribute on each form that is not
 // a plain query, and the values of these attributes.
 func markedTemplates(t testing.TB) (files fstest.MapFS, sources []string) {
-	names, err := fs.Glob(templateFiles, "templates/*.html")
+	all := allTemplates(t)
+	names, err := fs.Glob(all, "templates/*.html")
 	if err != nil {
 		t.Fatal(err)
 	}
 	files = fstest.MapFS{}
 	tag := regexp.MustCompile(`(?i)<form\b( method="get")?`)
 	for _, name := range names {
-		text, err := templateFiles.ReadFile(name)
+		text, err := all.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -185,9 +186,7 @@ func newFormSite(t *testing.T, state ledgerState) *formSite {
 	}, func(o *Options) { o.API = s.intercept(o.API) })
 	files, _ := markedTemplates(t)
 	for _, c := range s.consoles {
-		var err error
-		c.screens, err = c.parse(files)
-		s.must(nil, err)
+		s.must(nil, c.parse(files, files, nil))
 	}
 	s.refusal.Store(refusal)
 	state.setUp(s)

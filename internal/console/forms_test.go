@@ -115,10 +115,10 @@ func TestForms(t *testing.T) {
 		t.Run("twice "+button, way.confirmTwice)
 	}
 	_, want := markedTemplates(t)
-	for route := range console.postRoutes() {
+	for _, route := range console.posts {
 		want = append(want, route)
 	}
-	for _, p := range table() {
+	for _, p := range allPages() {
 		for _, action := range p.actions {
 			want = append(want, p.path+" "+action)
 		}

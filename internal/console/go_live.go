@@ -9,11 +9,10 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// goLivePage takes the sandbox live, and afterwards says what to do first.
-var goLivePage = page{
-	name: "golive", path: "/platform/live", needs: []string{"list-connections", "get-sms-provider"},
-	actions: []string{"go_live"},
-	get:     showGoLive,
+// goLiveHandler takes the sandbox live, and afterwards says what to do first.
+var goLiveHandler = handler{
+	of: &goLivePage, actions: []string{"go_live"},
+	get: showGoLive,
 	post: func(v *visit) (any, error) {
 		_, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")})
 		if err == nil { // the next request waits for the switch, and the page shows how it ended

@@ -9,13 +9,11 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 )
 
-// healthPage tells whether the service works as it should: the rails and the SMS provider, which
+// healthHandler tells whether the service works as it should: the rails and the SMS provider, which
 // it can test, how far the lists are behind the log, and what is not ready.
-var healthPage = page{
-	name: "health", path: "/platform/health", needs: []string{"list-rails", "get-funds", "list-projections", "get-sms-provider", "get-health"},
-	does:    map[string]string{"rails ls": "/platform/health", "funds show": "/platform/health", "projections ls": "/platform/health"},
-	actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "void_tests"},
-	get:     func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
+var healthHandler = handler{
+	of: &healthPage, actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "void_tests"},
+	get: func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
 	post: func(v *visit) (any, error) {
 		results := &healthView{}
 		var err error

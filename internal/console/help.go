@@ -45,11 +45,14 @@ var helpTopics = []struct{ screens, english, chinese string }{
 	{"privacy", "operating/privacy.md", ""},
 }
 
+// subtopic is a view of a page that has several topics.
+type subtopic interface{ HelpTopic() string }
+
 // HelpAddress is the manual's page for this screen, or else the list of pages.
 func (s *screenView) HelpAddress() string {
 	name := s.Page
-	if form, ok := s.Content.(*connectView); ok && form != nil {
-		name += "/" + form.Group
+	if view, ok := s.Content.(subtopic); ok && !isNil(view) {
+		name += "/" + view.HelpTopic()
 	}
 	english, chinese := "", "zh/"
 	for _, topic := range helpTopics {

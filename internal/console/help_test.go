@@ -109,7 +109,7 @@ func TestManualAddresses(t *testing.T) {
 
 func TestHelpOpensTheScreensPage(t *testing.T) {
 	t.Parallel()
-	for _, p := range table() {
+	for _, p := range allPages() {
 		for _, lang := range explain.Langs() {
 			if address := (&screenView{Page: p.name, Lang: lang}).HelpAddress(); !strings.Contains(address, ".md") {
 				t.Errorf("%s has no help topic in %s", p.name, lang)

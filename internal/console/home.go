@@ -10,12 +10,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// homePage shows today's figures, a trend and what needs attention. An agent sees their own
+// homeHandler shows today's figures, a trend and what needs attention. An agent sees their own
 // payouts, and a user who is bound to no merchant sees all merchants unless the URL names one.
-var homePage = page{
-	name: "home", path: "/home", needs: []string{"get-caller"},
-	get: showHome,
-}
+var homeHandler = handler{of: &homePage, get: showHome}
 
 const trendDays = 30
 

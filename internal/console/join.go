@@ -24,7 +24,7 @@ type joinView struct {
 
 // join shows the form of a link. Only its POST uses the link up, because chat apps and mail
 // scanners open links before people do.
-func (c *Console) join(w http.ResponseWriter, r *http.Request) {
+func (c *door) join(w http.ResponseWriter, r *http.Request) {
 	// FormValue drops a value that a chat has extended by a semicolon or a percent sign.
 	lang, code := languageOf(r), pasted.Token(cmp.Or(r.FormValue("code"), strings.TrimPrefix(r.URL.RawQuery, "code=")))
 	api, _ := c.clientFor(r, "")

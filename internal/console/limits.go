@@ -15,10 +15,10 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// limitsPage shows a shop's people the policy that applies to them. An administrator gets the
+// limitsHandler shows a shop's people the policy that applies to them. An administrator gets the
 // policy's own page, which has the forms.
-var limitsPage = page{
-	name: "limits", path: "/limits", anyOwnShop: true, needs: []string{"get-merchant-policy"},
+var limitsHandler = handler{
+	of: &limitsPage,
 	get: func(v *visit) (any, error) {
 		_, err := v.policy()
 		switch {

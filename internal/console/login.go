@@ -11,6 +11,21 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
+// door serves whoever is not logged in.
+type door struct {
+	*Console
+	gates []*gate
+}
+
+func loginRoutes(console *Console) (map[string]http.HandlerFunc, error) {
+	gates, err := newGates(console.o.Providers, console.now)
+	c := &door{console, gates}
+	return map[string]http.HandlerFunc{
+		"GET /login": c.showLogin, "POST /login": c.logIn, "POST /logout": c.logOut, "GET /demo": c.demoLogin, "POST /demo": c.demoLogin,
+		"GET /login/{provider}": c.toProvider, "GET /login/{provider}/back": c.fromProvider, "GET " + joinPath: c.join, "POST " + joinPath: c.join,
+	}, err
+}
+
 // loginView is what the page shows to who is not logged in.
 type loginView struct {
 	To        string // where they wanted to go
@@ -23,7 +38,7 @@ type loginView struct {
 
 // showLogin skips a reason that a later login has outdated. Back leads to its address, and would
 // otherwise say that nothing was paid after a payout.
-func (c *Console) showLogin(w http.ResponseWriter, r *http.Request) {
+func (c *door) showLogin(w http.ResponseWriter, r *http.Request) {
 	why := r.URL.Query().Get("why")
 	current, err := cookieOf(r, reasonCookie)
 	isCurrent := err == nil && current.Value == why
@@ -39,7 +54,7 @@ func (c *Console) showLogin(w http.ResponseWriter, r *http.Request) {
 var told = []string{"over", "unpaid", "late", "silent", "declined", "stranger", "long", "away", "phone"}
 
 // login shows the page, and why a try did not let somebody in.
-func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
+func (c *door) login(w http.ResponseWriter, r *http.Request, why string) {
 	lang := languageOf(r)
 	view := &loginView{To: inside(r.FormValue("to")), Name: r.PostFormValue("name"), Pasted: r.PostForm.Has("token"), Providers: c.gates}
 	view.Stay = r.PostFormValue("stay") != ""
@@ -63,7 +78,7 @@ func (c *Console) login(w http.ResponseWriter, r *http.Request, why string) {
 }
 
 // logIn takes a name and password, or a pasted token with or without its header.
-func (c *Console) logIn(w http.ResponseWriter, r *http.Request) {
+func (c *door) logIn(w http.ResponseWriter, r *http.Request) {
 	if r.PostFormValue("name") != "" {
 		c.logInByPassword(w, r)
 		return
@@ -78,7 +93,7 @@ func (c *Console) logIn(w http.ResponseWriter, r *http.Request) {
 }
 
 // enter keeps a token that the API knows, and leads to a page.
-func (c *Console) enter(w http.ResponseWriter, r *http.Request, token, to string) {
+func (c *door) enter(w http.ResponseWriter, r *http.Request, token, to string) {
 	if why := c.admit(w, r, token); why != "" {
 		c.login(w, r, why)
 		return
@@ -88,7 +103,7 @@ func (c *Console) enter(w http.ResponseWriter, r *http.Request, token, to string
 }
 
 // admit keeps a token that the API knows; else it says why it does not.
-func (c *Console) admit(w http.ResponseWriter, r *http.Request, token string) (why string) {
+func (c *door) admit(w http.ResponseWriter, r *http.Request, token string) (why string) {
 	if token == "" || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' || strings.ContainsRune(`",;\`, r) }) {
 		return "unknown"
 	}
@@ -113,7 +128,7 @@ func (c *Console) demoFor(r *http.Request) bool {
 
 // demoLogin lets somebody in as one of the demo's people. A link does it as well, but for
 // one on a page of somebody else.
-func (c *Console) demoLogin(w http.ResponseWriter, r *http.Request) {
+func (c *door) demoLogin(w http.ResponseWriter, r *http.Request) {
 	site := r.Header.Get("Sec-Fetch-Site")
 	if !c.demoFor(r) || r.Method == http.MethodGet && site != "" && site != "none" && site != "same-origin" {
 		to := ""

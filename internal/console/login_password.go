@@ -19,7 +19,7 @@ func problemCode(err error) string {
 }
 
 // logInByPassword starts a session.
-func (c *Console) logInByPassword(w http.ResponseWriter, r *http.Request) {
+func (c *door) logInByPassword(w http.ResponseWriter, r *http.Request) {
 	api, _ := c.clientFor(r, "")
 	ctx := r.Context()
 	if r.PostFormValue("stay") != "" {

@@ -32,7 +32,7 @@ func dropProvider(w http.ResponseWriter, r *http.Request) {
 
 // logOut ends the session here, and then at its identity provider. A pasted token stays valid,
 // since a program may be using it.
-func (c *Console) logOut(w http.ResponseWriter, r *http.Request) {
+func (c *door) logOut(w http.ResponseWriter, r *http.Request) {
 	if token := tokenOf(r); token != "" {
 		api, _ := c.clientFor(r, token)
 		caller, err := api.Caller(r.Context())
@@ -58,7 +58,7 @@ func (c *Console) logOut(w http.ResponseWriter, r *http.Request) {
 
 // providerLogout is the address that ends the provider's session, by OpenID Connect RP-Initiated
 // Logout 1.0; "" if the login had no provider or the provider has no such address.
-func (c *Console) providerLogout(r *http.Request) string {
+func (c *door) providerLogout(r *http.Request) string {
 	k, err := cookieOf(r, providerCookie)
 	if err != nil {
 		return ""

@@ -38,7 +38,7 @@ func TestLook(t *testing.T) {
 	roles := []string{"owner", "platform", "agent", "auditor"}
 	for _, as := range roles {
 		b.as(as)
-		for _, p := range table() {
+		for _, p := range allPages() {
 			if i := slices.IndexFunc(roles, func(role string) bool { return seenBy(role, &p) }); i < 0 || roles[i] != as {
 				continue // it is somebody else's, or was looked at already
 			}
@@ -52,8 +52,8 @@ func TestLook(t *testing.T) {
 			}
 		}
 	}
-	if turns < 2*len(table()) {
-		t.Errorf("%d looks at %d pages", turns, len(table()))
+	if turns < 2*len(allPages()) {
+		t.Errorf("%d looks at %d pages", turns, len(allPages()))
 	}
 	b.turn(look{phone, "zh-Hans", true, true})
 	b.open("/console/account")

@@ -22,7 +22,14 @@ var chromium struct {
 	err  error
 }
 
-func TestMain(m *testing.M) {
+// testedScreens are those of every site. A screen's tests cannot import the console that imports the screen.
+var testedScreens []screen
+
+func TestMain(m *testing.M) { runTests(m, allScreens()) }
+
+// runTests is a package's TestMain.
+func runTests(m *testing.M, screens []screen) {
+	testedScreens = screens
 	if !roundrobin.Enabled() { // with three servers for each test, memory matters more than CPU time
 		debug.SetGCPercent(400) // each test builds a service and discards it
 	}

@@ -10,12 +10,11 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// marksPage lists the customers whose payouts all need approval, and marks and unmarks them.
-var marksPage = page{
-	name: "marks", path: "/marks", needs: []string{"list-customer-marks", "set-customer-mark"},
-	actions: []string{"mark", "unmark"},
-	get:     showMarks,
-	post:    func(v *visit) (any, error) { return v.orShow(showMarks)(v.setMark()) },
+// marksHandler lists the customers whose payouts all need approval, and marks and unmarks them.
+var marksHandler = handler{
+	of: &marksPage, actions: []string{"mark", "unmark"},
+	get:  showMarks,
+	post: func(v *visit) (any, error) { return v.orShow(showMarks)(v.setMark()) },
 }
 
 const marksShown = 50

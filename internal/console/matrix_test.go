@@ -68,7 +68,7 @@ func TestMatrix(t *testing.T) {
 		}
 		part := append(strings.Split(string(token), ":"), "", "")
 		role, merchant, subject := domain.Role(part[0]), part[1], part[2]
-		for _, p := range table() {
+		for _, p := range allPages() {
 			methods := []string{http.MethodGet}
 			if p.post != nil {
 				methods = append(methods, http.MethodPost)

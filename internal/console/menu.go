@@ -74,9 +74,9 @@ func (c *Console) pageNamed(name string) *page {
 
 const settingsPath = "/settings"
 
-// settingsPage lists the pages that are not for daily work.
-var settingsPage = page{
-	name: "settings", path: settingsPath, needs: []string{"get-caller"},
+// settingsHandler lists the pages that are not for daily work.
+var settingsHandler = handler{
+	of: &settingsPage,
 	get: func(v *visit) (any, error) {
 		view := &settingsView{More: slices.DeleteFunc(v.menu(), func(e entry) bool { return !e.UnderMore }), Developer: v.developerEntries()}
 		for _, s := range settingsSections {

@@ -10,16 +10,11 @@ import (
 	"github.com/amends-ledger/amends/internal/policy"
 )
 
-// merchantPage is one merchant as the platform knows it: where it stands, what it is, and what
+// merchantHandler is one merchant as the platform knows it: where it stands, what it is, and what
 // its policy asks of who opens the service.
-var merchantPage = page{
-	name: "merchant", path: "/platform/merchants/{id}", needs: []string{"list-merchants"},
-	does: map[string]string{
-		"merchant show": "/platform/merchants/{1}", "merchant invite": "/platform/merchants/{1}", "merchant profile": "/platform/merchants/{1}",
-		"merchant reinstate": "/platform/merchants/{1}", "merchant owner": "/platform/merchants/{1}",
-	},
-	actions: []string{"invite", "profile", "suspend", "reinstate", "owner", "own", "change_owner"},
-	get:     func(v *visit) (any, error) { return showMerchant(v) },
+var merchantHandler = handler{
+	of: &merchantPage, actions: []string{"invite", "profile", "suspend", "reinstate", "owner", "own", "change_owner"},
+	get: func(v *visit) (any, error) { return showMerchant(v) },
 	post: func(v *visit) (any, error) {
 		again := v.orShow(func(v *visit) (any, error) { return showMerchant(v) })
 		if v.action() == "owner" {

@@ -6,11 +6,10 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 )
 
-// notificationsPage lists the notification channels and tests them.
-var notificationsPage = page{
-	name: "notifications", path: "/platform/notifications", needs: []string{"list-notification-channels"},
-	actions: []string{"test"},
-	get:     func(v *visit) (any, error) { return showNotifications(v, &notificationsView{}) },
+// notificationsHandler lists the notification channels and tests them.
+var notificationsHandler = handler{
+	of: &notificationsPage, actions: []string{"test"},
+	get: func(v *visit) (any, error) { return showNotifications(v, &notificationsView{}) },
 	post: func(v *visit) (any, error) {
 		result := &notificationsView{}
 		tested, err := v.api.TestNotification(v.Context(), v.PostFormValue("channel"))

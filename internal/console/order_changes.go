@@ -8,12 +8,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// orderChangesPage lists who added or replaced an order's account. It is apart from the order's
+// orderChangesHandler lists who added or replaced an order's account. It is apart from the order's
 // page, and not live, because it reads the merchant's whole stream.
-var orderChangesPage = page{
-	name: "order_changes", path: "/orders/{order}/changes", needs: []string{"list-merchant-events"},
-	get: showOrderChanges,
-}
+var orderChangesHandler = handler{of: &orderChangesPage, get: showOrderChanges}
 
 type orderChangesView struct {
 	OrderNo string

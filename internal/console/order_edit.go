@@ -14,11 +14,10 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// orderEditPage adds one order, or corrects the one that its address names.
-var orderEditPage = page{
-	name: "order_edit", path: "/edit/order", under: "orders", needs: []string{"get-order-uploads", "get-order"},
-	actions: []string{"save"},
-	get:     showOrderEdit,
+// orderEditHandler adds one order, or corrects the one that its address names.
+var orderEditHandler = handler{
+	of: &orderEditPage, actions: []string{"save"},
+	get: showOrderEdit,
 	post: func(v *visit) (any, error) {
 		shown, err := showOrderEdit(v)
 		view, ok := shown.(*orderEditView)

@@ -11,9 +11,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// ordersPage lists the stored orders, and finds them by number or customer.
-var ordersPage = page{
-	name: "orders", path: "/orders", needs: []string{"search-orders"},
+// ordersHandler lists the stored orders, and finds them by number or customer.
+var ordersHandler = handler{
+	of: &ordersPage,
 	get: func(v *visit) (any, error) {
 		q := v.URL.Query()
 		view := &ordersView{Text: pasted.Number(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders"), Past: v.open(&elsewhereUploadPage)}
@@ -91,9 +91,9 @@ func (v *visit) orderState(state string) string {
 	return state
 }
 
-// orderPage is one order with its refunds and payouts.
-var orderPage = page{
-	name: "order", path: "/orders/{order}", needs: []string{"get-order", "list-payouts"},
+// orderHandler is one order with its refunds and payouts.
+var orderHandler = handler{
+	of: &orderPage,
 	get: func(v *visit) (any, error) {
 		o, err := v.merchant.Order(v.Context(), v.PathValue("order"))
 		if err != nil {

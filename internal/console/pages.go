@@ -1,6 +1,8 @@
 package console
 
 import (
+	"fmt"
+	"io/fs"
 	"net/http"
 	"slices"
 
@@ -28,6 +30,12 @@ type page struct {
 	// tells to try then leads here.
 	does map[string]string
 
+	handler // empty until a console has the page
+}
+
+// handler is what a screen does at one of its pages.
+type handler struct {
+	of *page
 	// actions are the values of the field "do" that post accepts: one for each button.
 	actions []string
 	// forwarded is the action of another page's form that is forwarded here for get to show.
@@ -40,68 +48,35 @@ type page struct {
 	again func(*visit) (any, error)
 }
 
-// table is all pages. menu.go says where each is listed.
-func table() []page {
-	return []page{
-		homePage,
-		searchPage,
-		payPage,
-		todoPage,
-		ordersPage,
-		orderPage,
-		orderChangesPage,
-		orderUploadPage,
-		orderEditPage,
-		paidElsewherePage,
-		elsewhereUploadPage,
-		recordsPage,
-		replayPage,
-		evidencePage,
-		attachmentPage,
-		recordPage,
-		severalPage,
-		batchPage,
-		casesPage,
-		casePage,
-		caseDocumentPage,
-		findingsPage,
-		walletPage,
-		pastPage,
-		financePage,
-		statementUploadPage,
-		reportPage,
-		teamPage,
-		agentPage,
-		limitsPage,
-		marksPage,
-		servicePage,
-		platformPage,
-		merchantPage,
-		queuesPage,
-		policiesPage,
-		policyPage,
-		peoplePage,
-		tokensPage,
-		accessPage,
-		connectionsPage,
-		connectPage,
-		goLivePage,
-		healthPage,
-		notificationsPage,
-		exportsPage,
-		exportPage,
-		webhooksPage,
-		webhookPage,
-		privacyPage,
-		setupPage,
-		accountPage,
-		rolesPage,
-		settingsPage,
+// screen is a group of pages.
+type screen struct {
+	handlers []handler
+	// templates has templates/PAGE.html, and in templates/parts*.html what those share.
+	templates fs.FS
+	// routes returns the handlers that need no login, by patterns such as "GET /login". It may be nil.
+	routes func(*Console) (map[string]http.HandlerFunc, error)
+}
+
+// handledPages gives each page of the table its handler.
+func handledPages(screens []screen) ([]page, error) {
+	pages := table()
+	for _, s := range screens {
+		for _, h := range s.handlers {
+			i := slices.IndexFunc(pages, func(p page) bool { return p.name == h.of.name && p.of == nil })
+			if i < 0 {
+				return nil, fmt.Errorf("console: page %s has two handlers, or is not in the table", h.of.name)
+			}
+			pages[i].handler = h
+		}
 	}
+	if i := slices.IndexFunc(pages, func(p page) bool { return p.of == nil }); i >= 0 {
+		return nil, fmt.Errorf("console: page %s has no handler", pages[i].name)
+	}
+	return pages, nil
 }
 
 // home answers the console's root, and addresses that no page has.
-var home = page{name: "root", get: func(v *visit) (any, error) {
+var home = page{name: "root", handler: handler{get: func(v *visit) (any, error) {
 	if v.URL.Path == Root+"/more" { // the earlier address of the settings
 		return redirect(Root + settingsPath), nil
 	}
@@ -112,7 +87,7 @@ var home = page{name: "root", get: func(v *visit) (any, error) {
 		return redirect(Root + servicePage.path), nil
 	}
 	return redirect(Root + v.menuPages()[0].path), nil
-}}
+}}}
 
 // open tells whether all that a page needs is open to the person.
 func (v *visit) open(p *page) bool {

@@ -24,6 +24,15 @@ var sample = strings.NewReplacer("{payout}", samplePayout, "{batch}", "none", "{
 // samplePayout is the number of one that there is not.
 const samplePayout = "P2V7K9M4X1QRT8WY6ZJ3N"
 
+// allPages is the table with its handlers.
+func allPages() []page {
+	pages, err := handledPages(testedScreens)
+	if err != nil {
+		panic(err)
+	}
+	return pages
+}
+
 // seenBy tells whether a role may see a page.
 func seenBy(role string, p *page) bool {
 	return !slices.ContainsFunc(p.needs, func(op string) bool { return !slices.Contains(access.Of(op).Roles, domain.Role(role)) })
@@ -49,7 +58,7 @@ func TestPages(t *testing.T) {
 				tabs, _, _ = strings.Cut(tabs, "</nav>")
 				menu += tabs
 			}
-			for _, p := range table() {
+			for _, p := range allPages() {
 				may := seenBy(role, &p)
 				if got := strings.Contains(menu, `href="/console`+p.path+`"`); got && !may || p.isSetting() && may && !got && p.name != "policies" {
 					t.Errorf("%s: in the menu of %s: %t", p.path, role, got)

@@ -12,10 +12,9 @@ import (
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
-// paidElsewherePage records a compensation of an order that the ledger did not pay, and withdraws such records.
-var paidElsewherePage = page{
-	name: "paid_elsewhere", path: "/paid-elsewhere", under: "orders", needs: []string{"get-order", "record-paid-elsewhere"},
-	actions: []string{"record", "withdraw"},
+// paidElsewhereHandler records a compensation of an order that the ledger did not pay, and withdraws such records.
+var paidElsewhereHandler = handler{
+	of: &paidElsewherePage, actions: []string{"record", "withdraw"},
 	get: func(v *visit) (any, error) {
 		if v.FormValue("order") == "" {
 			return redirect(Root + "/orders"), nil

@@ -110,7 +110,7 @@ func TestPanelIsConfined(t *testing.T) {
 	b.post(elsewherePath, "key", "e", "do", "record", "order", "o3", "amount", "5.00").hasStatus(t, 403)
 	b.post(elsewherePath, "key", "e", "do", "withdraw", "number", domain.ElsewhereNo("p1")).hasStatus(t, 403)
 	b.post(own, "key", "a", "do", "approve").hasStatus(t, 403).has(t, english("problem.OUTSIDE_PANEL"))
-	for _, p := range table() {
+	for _, p := range allPages() {
 		if p.name != "pay" && p.name != "paid_elsewhere" {
 			b.get(Root+sample.Replace(p.path)).hasStatus(t, 403).has(t, english("problem.OUTSIDE_PANEL"))
 		}

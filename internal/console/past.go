@@ -13,10 +13,8 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// pastPage is the merchant as of any time, and what changed since.
-var pastPage = page{
-	name: "past", path: "/past", needs: []string{"get-past"}, under: "wallet", get: showPast,
-}
+// pastHandler is the merchant as of any time, and what changed since.
+var pastHandler = handler{of: &pastPage, get: showPast}
 
 // pastDays is how far the slider goes back.
 const pastDays = 365

@@ -16,12 +16,10 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// payPage pays a customer something for an order: what the order has had already, how much
+// payHandler pays a customer something for an order: what the order has had already, how much
 // is possible, and the request.
-var payPage = page{
-	name: "pay", path: "/pay", needs: []string{"request-payout", "check-payout", "get-order"},
-	does:    map[string]string{"orders show": "/pay?order={1}"},
-	actions: []string{"ask", "check", "not_received"},
+var payHandler = handler{
+	of: &payPage, actions: []string{"ask", "check", "not_received"},
 	get: func(v *visit) (any, error) {
 		view := v.payView()
 		if v.wentBack() && view.Photos != nil {

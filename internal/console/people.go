@@ -16,13 +16,11 @@ import (
 
 const peoplePath = "/platform/people"
 
-// peoplePage lists every login, and invites owners and the platform's own staff.
-var peoplePage = page{
-	name: "people", path: peoplePath, needs: []string{"list-all-members", "invite-platform-member"},
-	does:    map[string]string{"user ls": peoplePath, "user invite": peoplePath},
-	actions: []string{"invite", "renew", "reset", "remove"},
-	get:     showPeople,
-	post:    func(v *visit) (any, error) { return v.orShow(showPeople)(v.actOnPeople()) },
+// peopleHandler lists every login, and invites owners and the platform's own staff.
+var peopleHandler = handler{
+	of: &peoplePage, actions: []string{"invite", "renew", "reset", "remove"},
+	get:  showPeople,
+	post: func(v *visit) (any, error) { return v.orShow(showPeople)(v.actOnPeople()) },
 }
 
 // credentialsShown is the size of a page of logins or tokens.

@@ -13,14 +13,12 @@ import (
 	"github.com/amends-ledger/amends/internal/policy/provisional"
 )
 
-// platformPage is the merchants of a platform, found by a part of their name or by the state
+// platformHandler is the merchants of a platform, found by a part of their name or by the state
 // of their service, and the form for a new one.
-var platformPage = page{
-	name: "platform", path: "/platform", needs: []string{"list-merchants"},
-	does:    map[string]string{"merchant ls": "/platform", "merchant register": "/platform"},
-	actions: []string{"register"},
-	get:     showPlatform,
-	post:    func(v *visit) (any, error) { return v.orShow(showPlatform)(v.register()) },
+var platformHandler = handler{
+	of: &platformPage, actions: []string{"register"},
+	get:  showPlatform,
+	post: func(v *visit) (any, error) { return v.orShow(showPlatform)(v.register()) },
 }
 
 const (

@@ -13,10 +13,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// policiesPage lists the policies that merchants are under, and takes new ones.
-var policiesPage = page{
-	name: "policies", path: "/platform/policies", needs: []string{"list-policies"},
-	does:    map[string]string{"policy publish": "/platform/policies"},
+// policiesHandler lists the policies that merchants are under, and takes new ones.
+var policiesHandler = handler{
+	of:      &policiesPage,
 	actions: draftActions,
 	get:     func(v *visit) (any, error) { return showPolicies(v, nil) },
 	post: func(v *visit) (any, error) {
@@ -24,10 +23,9 @@ var policiesPage = page{
 	},
 }
 
-// policyPage is one policy with its versions, and what changed from one to another.
-var policyPage = page{
-	name: "policy", path: "/platform/policies/{policy}", needs: []string{"list-policies", "list-policy-versions"},
-	does:    map[string]string{"policy show": "/platform/policies/{1}"},
+// policyHandler is one policy with its versions, and what changed from one to another.
+var policyHandler = handler{
+	of:      &policyPage,
 	actions: append([]string{"limits", "reasons", "payee", "eligibility"}, draftActions...),
 	get:     func(v *visit) (any, error) { return showPolicy(v, nil) },
 	post: func(v *visit) (any, error) {

@@ -9,12 +9,11 @@ import (
 	"github.com/amends-ledger/amends/client"
 )
 
-// privacyPage finds, exports and erases one person's data. The account is always posted, so that
+// privacyHandler finds, exports and erases one person's data. The account is always posted, so that
 // it reaches no address bar, browser history or proxy log.
-var privacyPage = page{
-	name: "privacy", path: "/privacy", needs: []string{"find-person", "export-person", "erase-person"},
-	actions: []string{"find", "export", "erase"},
-	get:     showPrivacy,
+var privacyHandler = handler{
+	of: &privacyPage, actions: []string{"find", "export", "erase"},
+	get: showPrivacy,
 	post: func(v *visit) (any, error) {
 		switch v.action() {
 		case "export":

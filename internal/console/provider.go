@@ -123,7 +123,7 @@ func (g *gate) oauth(r *http.Request, document *oidc.Provider) (*oauth2.Config, 
 }
 
 // gateOf is the provider that an address names, nil for none.
-func (c *Console) gateOf(r *http.Request) *gate {
+func (c *door) gateOf(r *http.Request) *gate {
 	i := slices.IndexFunc(c.gates, func(g *gate) bool { return g.Name == r.PathValue("provider") })
 	if i < 0 {
 		return nil
@@ -142,7 +142,7 @@ type handshake struct {
 }
 
 // toProvider sends somebody to log in at a provider.
-func (c *Console) toProvider(w http.ResponseWriter, r *http.Request) {
+func (c *door) toProvider(w http.ResponseWriter, r *http.Request) {
 	to := inside(r.FormValue("to"))
 	g := c.gateOf(r)
 	if g == nil {
@@ -165,7 +165,7 @@ func (c *Console) toProvider(w http.ResponseWriter, r *http.Request) {
 }
 
 // keepHandshake gives it to the browser; nil takes it back.
-func (c *Console) keepHandshake(w http.ResponseWriter, r *http.Request, h *handshake) {
+func (c *door) keepHandshake(w http.ResponseWriter, r *http.Request, h *handshake) {
 	k := cookie(r, handshakeCookie, "")
 	k.MaxAge = -1
 	if h != nil {
@@ -195,7 +195,7 @@ func handshakeOf(r *http.Request) (h handshake) {
 }
 
 // fromProvider takes somebody whom a provider sends back.
-func (c *Console) fromProvider(w http.ResponseWriter, r *http.Request) {
+func (c *door) fromProvider(w http.ResponseWriter, r *http.Request) {
 	g, h := c.gateOf(r), handshakeOf(r)
 	to := inside(h.To)
 	c.keepHandshake(w, r, nil)
@@ -234,7 +234,7 @@ func (c *Console) fromProvider(w http.ResponseWriter, r *http.Request) {
 
 // admitFromProvider exchanges a provider's token for a session, and returns the next page or why
 // there is none.
-func (c *Console) admitFromProvider(w http.ResponseWriter, r *http.Request, token, to string) (next, why string) {
+func (c *door) admitFromProvider(w http.ResponseWriter, r *http.Request, token, to string) (next, why string) {
 	api, _ := c.clientFor(r, "")
 	session, err := api.LogIn(r.Context(), types.Login{ProviderToken: token, Device: deviceOf(r)})
 	switch code := problemCode(err); {

@@ -12,12 +12,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// queuesPage lists what needs a decision across all merchants: the start of every queue, or
+// queuesHandler lists what needs a decision across all merchants: the start of every queue, or
 // one queue page by page.
-var queuesPage = page{
-	name: "queues", path: "/platform/queues", under: "todo", needs: []string{"list-queue"},
-	get: showQueues,
-}
+var queuesHandler = handler{of: &queuesPage, get: showQueues}
 
 // queueKinds are the kinds of task, in the order of the page.
 var queueKinds = []string{"approval", unpaidQueue, "unknown", "break", "dispute"}

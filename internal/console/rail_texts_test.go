@@ -16,7 +16,7 @@ import (
 
 func TestTrialInChinese(t *testing.T) {
 	t.Parallel()
-	parts := template.Must(template.New("").Funcs(new(Console).functions("zh-Hans")).ParseFS(templateFiles, "templates/parts*.html"))
+	parts := template.Must(template.New("").Funcs(functions("zh-Hans", nil)).ParseFS(allTemplates(t), "templates/parts*.html"))
 	for want, trial := range map[string]types.RailTrial{
 		">通过</span>账户余额":    {What: "balance", OK: true, Tell: "5.00 CNY"},
 		">未验证</span>账户余额":   {What: "balance", OK: true, Tell: "unknown: SIGN_ERROR"},

@@ -230,7 +230,7 @@ func TestReadsDuringARebuild(t *testing.T) {
 				reads[target] = func() reading { return held.readRoute(target) }
 			}
 		}
-		for _, p := range table() {
+		for _, p := range allPages() {
 			if p.name == "health" { // likewise
 				continue
 			}

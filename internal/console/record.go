@@ -13,12 +13,9 @@ import (
 	"github.com/amends-ledger/amends/internal/payout/todo"
 )
 
-// recordPage is the one page of a payout or refused request: its state, the next action, and its history.
-var recordPage = page{
-	name: "record", path: "/records/{payout}", needs: []string{"get-payout"},
-	does: map[string]string{
-		"payouts show": "/records/{1}", "payouts link": "/records/{1}", "resend": "/records/{1}", "confirm": "/records/{1}", "approve": "/records/{1}",
-	},
+// recordHandler is the one page of a payout or refused request: its state, the next action, and its history.
+var recordHandler = handler{
+	of: &recordPage,
 	actions: []string{
 		"confirm", "resend", "cancel", "approve", "reject", "show", "revoke", "reissue",
 		"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal", "close_unpaid",

@@ -9,13 +9,9 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// recordsPage lists payouts and refused requests. Its address is the filter, so that it can
+// recordsHandler lists payouts and refused requests. Its address is the filter, so that it can
 // be kept, sent to a colleague and gone back to.
-var recordsPage = page{
-	name: "records", path: "/records", needs: []string{"list-payouts"}, byCurrency: true,
-	does: map[string]string{"payouts ls": "/records"},
-	get:  showRecords,
-}
+var recordsHandler = handler{of: &recordsPage, get: showRecords}
 
 // recordsShown is how many are on one page: enough to look through, and far below what a
 // phone takes long to load.

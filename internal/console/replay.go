@@ -11,10 +11,8 @@ import (
 	"github.com/amends-ledger/amends/internal/dispute/narrative"
 )
 
-// replayPage is what was known of a payout and which rule decided, to read and to print.
-var replayPage = page{
-	name: "replay", path: "/records/{payout}/replay", needs: []string{"replay-payout"}, get: showReplay,
-}
+// replayHandler is what was known of a payout and which rule decided, to read and to print.
+var replayHandler = handler{of: &replayPage, get: showReplay}
 
 type replayView struct {
 	*narrative.View

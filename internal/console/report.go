@@ -14,12 +14,9 @@ import (
 	"github.com/amends-ledger/amends/internal/report"
 )
 
-// reportPage shows where the money of a period went, beside the period before, and the
+// reportHandler shows where the money of a period went, beside the period before, and the
 // accounting summary.
-var reportPage = page{
-	name: "report", path: "/report", needs: []string{"get-statistics", "get-wallet-period", "list-payouts"}, byCurrency: true,
-	get: showReport,
-}
+var reportHandler = handler{of: &reportPage, get: showReport}
 
 type reportView struct {
 	Form     *form

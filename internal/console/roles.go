@@ -105,11 +105,10 @@ func (v *visit) hasOtherRoles() bool {
 	return len(v.caller.Roles) > 1
 }
 
-// rolesPage lets somebody with several roles choose one: after logging in, and at any time.
-var rolesPage = page{
-	name: "roles", path: rolesPath, needs: []string{"switch-role"},
-	actions: []string{"switch"},
-	get:     showRoles,
+// rolesHandler lets somebody with several roles choose one: after logging in, and at any time.
+var rolesHandler = handler{
+	of: &rolesPage, actions: []string{"switch"},
+	get: showRoles,
 	post: func(v *visit) (any, error) {
 		if err := v.useRole(roleIn(v.PostFormValue("as"))); err != nil {
 			return v.roleChoices(), err

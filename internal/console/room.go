@@ -108,8 +108,8 @@ func (r *room) setRange(found *types.AmountRange) {
 	}
 }
 
-// help is the line under the amount.
-func (r *room) help(lang explain.Lang) string {
+// Help is the line under the amount.
+func (r *room) Help(lang explain.Lang) string {
 	if r.Most == nil {
 		return ""
 	}

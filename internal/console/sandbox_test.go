@@ -55,7 +55,7 @@ func TestSandboxNotice(t *testing.T) {
 		}
 	}
 	paths := []string{"/console/no-such-page"}
-	for _, p := range table() {
+	for _, p := range allPages() {
 		paths = append(paths, "/console"+sample.Replace(p.path))
 	}
 	all, none := types.SandboxAll, types.SandboxNone

@@ -25,42 +25,46 @@ import (
 //go:embed templates/*.html
 var templateFiles embed.FS
 
-// screen returns the template of a page with the shell and the parts, in one language.
-type screen = func() (*template.Template, error)
+// pageTemplate returns the template of a page with the shell and the parts, in one language.
+type pageTemplate = func() (*template.Template, error)
 
 // parse prepares every page once for each language: its functions know the language, so
 // that no part needs to be told. A page is parsed when it is first shown, because each holds
 // its own copy of all parts, and most are never shown in most languages.
-func (c *Console) parse(files fs.FS) (map[string]screen, error) {
-	all := map[string]screen{}
-	names, err := fs.Glob(files, "templates/*.html")
-	if err != nil {
-		return nil, err
-	}
+func (c *Console) parse(frame, shared fs.FS, screens []screen) error {
+	const parts = "templates/parts*.html"
+	c.screens = map[string]pageTemplate{}
 	for _, lang := range explain.Langs() {
-		base, err := template.New("shell.html").Funcs(c.functions(lang)).Option("missingkey=error").ParseFS(files, "templates/shell.html", "templates/parts*.html")
-		if err != nil {
-			return nil, err
+		base, err := template.New("shell.html").Funcs(functions(lang, c.assets.address)).Option("missingkey=error").ParseFS(frame, "templates/shell.html", parts)
+		if err == nil {
+			_, err = base.ParseFS(shared, parts)
 		}
-		for _, name := range names {
-			page := strings.TrimSuffix(path.Base(name), ".html")
-			if page == "shell" || strings.HasPrefix(page, "parts") {
-				continue
-			}
-			all[string(lang)+"/"+page] = sync.OnceValues(func() (*template.Template, error) {
-				t, err := base.Clone()
-				if err != nil {
-					return nil, err
+		if err != nil {
+			return err
+		}
+		for _, s := range append([]screen{{templates: frame}, {templates: shared}}, screens...) {
+			names, _ := fs.Glob(s.templates, "templates/*.html") // only a malformed pattern fails
+			own, _ := fs.Glob(s.templates, parts)
+			for _, name := range names {
+				page := strings.TrimSuffix(path.Base(name), ".html")
+				if page == "shell" || slices.Contains(own, name) {
+					continue
 				}
-				return t.ParseFS(files, name)
-			})
+				c.screens[string(lang)+"/"+page] = sync.OnceValues(func() (*template.Template, error) {
+					t, err := base.Clone()
+					if err != nil {
+						return nil, err
+					}
+					return t.ParseFS(s.templates, append([]string{name}, own...)...)
+				})
+			}
 		}
 	}
-	return all, nil
+	return nil
 }
 
-// functions are what templates can call; see the package's documentation.
-func (c *Console) functions(lang explain.Lang) template.FuncMap {
+// functions are what templates can call. assets are the addresses of the static files, by name.
+func functions(lang explain.Lang, assets map[string]string) template.FuncMap {
 	return template.FuncMap{
 		"t":          func(name string, pairs ...any) string { return say(lang, name, pairs...) },
 		"label":      func(kind, code string) string { return capital(lang, explain.Label(lang, explain.Kind(kind), code)) },
@@ -82,9 +86,9 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"rows":       pageHead,
 		"tone":       tone,
 		"icon":       icon,
-		"asset":      func(name string) string { return c.assets.address[name] },
+		"asset":      func(name string) string { return assets[name] },
 		"field":      newField,
-		"lang":       func() string { return string(lang) },
+		"lang":       func() explain.Lang { return lang },
 		"seg":        escape,
 		"actor":      func(who string) string { return explain.Actor(lang, domain.ParseActor(who)) },
 		"parseActor": domain.ParseActor,
@@ -96,7 +100,6 @@ func (c *Console) functions(lang explain.Lang) template.FuncMap {
 		"orderTail": func(no string) string { return orderTail(lang, no) },
 		"duration":  func(minutes int) string { return duration(lang, minutes) },
 		"isZero":    isZero,
-		"roomHelp":  func(r *room) string { return r.help(lang) },
 		"states": func() []string {
 			return slices.Concat(stateGroups[1].states, stateGroups[2].states, stateGroups[3].states, stateGroups[4].states)
 		},

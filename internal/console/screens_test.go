@@ -1,18 +1,36 @@
 package console
 
 import (
+	"io/fs"
 	"path"
 	"testing"
+	"testing/fstest"
 
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
+// allTemplates has the files of the shell, of the shared parts and of every screen.
+func allTemplates(t testing.TB) fstest.MapFS {
+	all := fstest.MapFS{}
+	for _, s := range append([]screen{{templates: templateFiles}, {templates: sharedTemplates}}, testedScreens...) {
+		names, _ := fs.Glob(s.templates, "templates/*.html") // only a malformed pattern fails
+		for _, name := range names {
+			text, err := fs.ReadFile(s.templates, name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			all[name] = &fstest.MapFile{Data: text}
+		}
+	}
+	return all
+}
+
 // Pages are parsed on first use, so New does not report a mistake in one.
 func TestEveryTemplateParses(t *testing.T) {
 	t.Parallel()
-	screens, err := new(Console).parse(templateFiles)
-	if err != nil || len(screens) == 0 {
-		t.Fatalf("%d templates, %v", len(screens), err)
+	screens := newSiteWith(t, nil, nil).consoles[0].screens
+	if len(screens) == 0 {
+		t.Fatal("no templates")
 	}
 	for name, screen := range screens {
 		if path.Dir(name) != string(explain.English) { // the other languages have the same files

@@ -43,7 +43,7 @@ func TestScreenshots(t *testing.T) {
 		{"batch-pending", "agent", strings.TrimPrefix(s.batches[0], Root)},
 	}
 	roles := []string{"owner", "platform", "agent", "auditor"}
-	for _, p := range table() {
+	for _, p := range allPages() {
 		role := roles[slices.IndexFunc(roles, func(role string) bool { return seenBy(role, &p) })]
 		screens = append(screens, screen{p.name, role, strings.ReplaceAll(sample.Replace(p.path), samplePayout, s.payouts[0]) + "?merchant=m1"})
 	}

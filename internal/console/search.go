@@ -13,12 +13,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// searchPage finds payouts, orders and cases by one value: the API decides what kind of value it is.
+// searchHandler finds payouts, orders and cases by one value: the API decides what kind of value it is.
 // A user who is bound to no merchant searches all of them.
-var searchPage = page{
-	name: "search", path: "/search", needs: []string{"get-caller"},
-	get: showSearch,
-}
+var searchHandler = handler{of: &searchPage, get: showSearch}
 
 // maxQuery is the longest value that the API searches for.
 const maxQuery = 128

@@ -18,15 +18,11 @@ import (
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// servicePage opens the service: the owner reads the agreement, ticks it, and pays from then
+// serviceHandler opens the service: the owner reads the agreement, ticks it, and pays from then
 // on. It also suspends, resumes and closes.
-var servicePage = page{
-	name: "service", path: "/service", needs: []string{"open-service", "get-agreement"},
-	does: map[string]string{
-		"service open": "/service", "service status": "/service", "service resume": "/service", "merchant show": "/service",
-	},
-	actions: []string{"open", "suspend", "resume", "close"},
-	get:     showService,
+var serviceHandler = handler{
+	of: &servicePage, actions: []string{"open", "suspend", "resume", "close"},
+	get: showService,
 	post: func(v *visit) (any, error) {
 		err := v.actOnService()
 		if err == nil {

@@ -11,11 +11,10 @@ import (
 	"github.com/amends-ledger/amends/internal/policy"
 )
 
-// setupPage has one form that takes an empty ledger to its first payout, and afterwards links to
+// setupHandler has one form that takes an empty ledger to its first payout, and afterwards links to
 // what is left before going live. The API derives each step's state from the ledger.
-var setupPage = page{
-	name: "setup", path: "/setup", needs: []string{"get-setup"},
-	actions: []string{"start"},
+var setupHandler = handler{
+	of: &setupPage, actions: []string{"start"},
 	get: func(v *visit) (any, error) {
 		view, err := showSetup(v)
 		if err != nil {

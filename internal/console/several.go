@@ -17,12 +17,10 @@ import (
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
-// severalPage pays several customers at once: a table is pasted or chosen, every row is
+// severalHandler pays several customers at once: a table is pasted or chosen, every row is
 // judged, and one code confirms all.
-var severalPage = page{
-	name: "several", path: "/several", under: "pay", needs: []string{"batch-payouts", "get-batch"},
-	does:    map[string]string{"payouts import": "/several"},
-	actions: []string{"judge", "ask"},
+var severalHandler = handler{
+	of: &severalPage, actions: []string{"judge", "ask"},
 	get: func(v *visit) (any, error) {
 		if v.URL.Query().Has("template") {
 			return v.sendBatchTemplate()

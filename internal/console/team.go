@@ -12,14 +12,12 @@ import (
 	"github.com/amends-ledger/amends/internal/policy/defaults"
 )
 
-// teamPage is who works for the merchant: what each may do and pay, and what they have paid
+// teamHandler is who works for the merchant: what each may do and pay, and what they have paid
 // today and this month; and up to which amount nobody needs a code.
-var teamPage = page{
-	name: "team", path: "/team", needs: []string{"list-agents", "list-quotas"},
-	does:    map[string]string{"agent ls": "/team", "agent add": "/team", "sms-exempt set": "/team"},
-	actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
-	get:     showTeam,
-	post:    func(v *visit) (any, error) { return v.orShow(showTeam)(v.actOnTeam()) },
+var teamHandler = handler{
+	of: &teamPage, actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
+	get:  showTeam,
+	post: func(v *visit) (any, error) { return v.orShow(showTeam)(v.actOnTeam()) },
 }
 
 // agentsShown is how many agents are on a page.

@@ -41,7 +41,7 @@ func fragment(name string) string {
 // Every page has a title, and every key of a policy a name.
 func TestTextsNamed(t *testing.T) {
 	t.Parallel()
-	for _, p := range table() {
+	for _, p := range allPages() {
 		if !hasText(p.name + ".title") {
 			t.Errorf("page %s has no title", p.name)
 		}

@@ -13,11 +13,10 @@ import (
 
 const todoAddress = Root + "/todo"
 
-// todoPage is the inbox: first what the person can do, then the customers who are still unpaid, and
+// todoHandler is the inbox: first what the person can do, then the customers who are still unpaid, and
 // below what others have to do, or what is good to know.
-var todoPage = page{
-	name: "todo", path: "/todo", anyOwnShop: true, needs: []string{"list-tasks"},
-	does:    map[string]string{"breaks ls": "/todo"},
+var todoHandler = handler{
+	of:      &todoPage,
 	actions: []string{"finding", "review", "approve", "approve_batch", "reject", "reject_batch", "cancel", "take_over", "close_unpaid"},
 	get:     showTodo,
 	post: func(v *visit) (any, error) {

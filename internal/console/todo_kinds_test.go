@@ -16,7 +16,7 @@ func TestEveryKindOfTaskHasATitle(t *testing.T) {
 
 // A general message would be wrong for some of them.
 func TestEveryActionOfToDoSaysWhatItDid(t *testing.T) {
-	for _, action := range todoPage.actions {
+	for _, action := range todoHandler.actions {
 		if !hasText("saved.todo." + action) {
 			t.Errorf("no message confirms %s", action)
 		}

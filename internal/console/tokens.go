@@ -15,13 +15,11 @@ import (
 
 const tokensPath = "/platform/tokens"
 
-// tokensPage issues and revokes the API tokens of programs.
-var tokensPage = page{
-	name: "tokens", path: tokensPath, needs: []string{"list-tokens", "issue-token"},
-	does:    map[string]string{"token ls": tokensPath, "token issue": tokensPath},
-	actions: []string{"issue", "revoke"},
-	get:     showTokens,
-	post:    func(v *visit) (any, error) { return v.orShow(showTokens)(v.actOnTokens()) },
+// tokensHandler issues and revokes the API tokens of programs.
+var tokensHandler = handler{
+	of: &tokensPage, actions: []string{"issue", "revoke"},
+	get:  showTokens,
+	post: func(v *visit) (any, error) { return v.orShow(showTokens)(v.actOnTokens()) },
 }
 
 type tokensView struct {

@@ -9,12 +9,8 @@ import (
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
-// elsewhereUploadPage records a table of past compensations as paid elsewhere, and undoes that.
-var elsewhereUploadPage = page{
-	name: "elsewhere_upload", path: "/upload/paid-elsewhere", under: "orders", needs: []string{"batch-paid-elsewhere", "get-merchant"},
-	actions: []string{"preview", "import", "undo"},
-	get:     showElsewhereUpload, post: showElsewhereUpload,
-}
+// elsewhereUploadHandler records a table of past compensations as paid elsewhere, and undoes that.
+var elsewhereUploadHandler = handler{of: &elsewhereUploadPage, actions: []string{"preview", "import", "undo"}, get: showElsewhereUpload, post: showElsewhereUpload}
 
 type elsewhereUploadView struct {
 	upload

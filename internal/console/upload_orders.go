@@ -12,13 +12,11 @@ import (
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
-// orderUploadPage imports a marketplace's export of orders. There the platform also decides
+// orderUploadHandler imports a marketplace's export of orders. There the platform also decides
 // whether the owner may.
-var orderUploadPage = page{
-	name: "order_upload", path: "/upload/orders", under: "orders", needs: []string{"get-order-uploads"},
-	does:    map[string]string{"orders import": "/upload/orders"},
-	actions: []string{"preview", "import", "allow", "forbid"},
-	get:     showOrderUpload,
+var orderUploadHandler = handler{
+	of: &orderUploadPage, actions: []string{"preview", "import", "allow", "forbid"},
+	get: showOrderUpload,
 	post: func(v *visit) (any, error) {
 		if action := v.action(); action != "allow" && action != "forbid" {
 			return showOrderUpload(v)

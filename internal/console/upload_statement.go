@@ -22,12 +22,8 @@ import (
 // statementImportTimeout ends an import that hangs. It is far more than the largest upload needs.
 const statementImportTimeout = 10 * time.Minute
 
-// statementUploadPage reconciles a rail's statement file with the ledger.
-var statementUploadPage = page{
-	name: "statement_upload", path: "/upload/statement", under: "finance", needs: []string{"import-statement", "store-statement-file", "get-reconciliation"},
-	actions: []string{"preview", "import"},
-	get:     showStatementUpload, post: showStatementUpload,
-}
+// statementUploadHandler reconciles a rail's statement file with the ledger.
+var statementUploadHandler = handler{of: &statementUploadPage, actions: []string{"preview", "import"}, get: showStatementUpload, post: showStatementUpload}
 
 type statementUploadView struct {
 	upload

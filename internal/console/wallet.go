@@ -9,13 +9,11 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// walletPage is the money that payouts are made of: what there is, what open payouts hold,
+// walletHandler is the money that payouts are made of: what there is, what open payouts hold,
 // what is owed, and every movement.
-var walletPage = page{
-	name: "wallet", path: "/wallet", needs: []string{"get-wallet", "list-wallet-entries"},
-	does:    map[string]string{"wallet show": "/wallet", "wallet arrears": "/wallet", "wallet entries": "/wallet", "wallet reverse": "/wallet"},
-	actions: []string{"credit", "debit", "reverse", "owe", "clear"},
-	get:     showWallet,
+var walletHandler = handler{
+	of: &walletPage, actions: []string{"credit", "debit", "reverse", "owe", "clear"},
+	get: showWallet,
 	post: func(v *visit) (any, error) {
 		err := v.bookMoney()
 		if err == nil {

@@ -13,11 +13,10 @@ import (
 	"github.com/amends-ledger/amends/internal/derive/eventtypes"
 )
 
-// webhooksPage lists a merchant's webhook endpoints and adds one.
-var webhooksPage = page{
-	name: "webhooks", path: "/webhooks", needs: []string{"list-webhooks"},
-	actions: []string{"add"},
-	get:     func(v *visit) (any, error) { return showWebhooks(v, nil) },
+// webhooksHandler lists a merchant's webhook endpoints and adds one.
+var webhooksHandler = handler{
+	of: &webhooksPage, actions: []string{"add"},
+	get: func(v *visit) (any, error) { return showWebhooks(v, nil) },
 	post: func(v *visit) (any, error) {
 		added, err := v.merchant.AddWebhook(v.Context(), v.webhookTyped())
 		view, failed := showWebhooks(v, &added) // no redirect: only this response has the secret
@@ -25,11 +24,10 @@ var webhooksPage = page{
 	},
 }
 
-// webhookPage is one endpoint with its recent deliveries.
-var webhookPage = page{
-	name: "webhook", path: "/webhooks/{webhook}", needs: []string{"get-webhook", "list-webhook-deliveries"},
-	actions: []string{"test", "resume", "replay", "change", "rotate", "remove"},
-	get:     func(v *visit) (any, error) { return showWebhook(v, &webhookView{}) },
+// webhookHandler is one endpoint with its recent deliveries.
+var webhookHandler = handler{
+	of: &webhookPage, actions: []string{"test", "resume", "replay", "change", "rotate", "remove"},
+	get: func(v *visit) (any, error) { return showWebhook(v, &webhookView{}) },
 	post: func(v *visit) (any, error) {
 		result := &webhookView{}
 		to, err := v.actOnWebhook(v.PathValue("webhook"), result)

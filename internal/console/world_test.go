@@ -100,7 +100,7 @@ func newConsole(t testing.TB, server *api.Server, change func(*Options)) *Consol
 	if change != nil {
 		change(&o)
 	}
-	c, err := New(o)
+	c, err := newShell(o, sharedTemplates, testedScreens)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,4 @@
+package console
+
+// loginScreen has the pages.
+var loginScreen = screen{templates: templateFiles, routes: loginRoutes, handlers: []handler{accountHandler, rolesHandler}}

@@ -1,0 +1,4 @@
+package console
+
+// payScreen has the pages.
+var payScreen = screen{templates: templateFiles, handlers: []handler{payHandler}}
