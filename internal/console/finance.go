@@ -20,21 +20,21 @@ var financeHandler = handler{
 	actions: []string{"break", "settle", "adjust", "reverse_entry", "close", "pair", "accept", "assign", "explain", "book", "undo", "withdraw"},
 	get:     showFinance,
 	post: func(v *visit) (any, error) {
-		act := v.closeDay
+		act := (*visit).closeDay
 		switch v.action() {
 		case "settle", "adjust", "reverse_entry":
-			act = v.adjust
+			act = (*visit).adjust
 		case "pair", "accept", "assign", "explain", "book":
-			act = v.decideItems
+			act = (*visit).decideItems
 		case "undo", "withdraw":
-			act = v.takeBack
+			act = (*visit).takeBack
 		case "break":
-			act = v.closeTask
+			act = (*visit).closeTask
 			if v.PostFormValue("unassigned") != "" {
-				act = v.closeUnassignedBreak
+				act = (*visit).closeUnassignedBreak
 			}
 		}
-		err := act()
+		err := act(v)
 		if err == nil {
 			return v.goTo(financePath(cmp.Or(v.PostFormValue("day"), v.URL.Query().Get("through"))))
 		}
@@ -239,7 +239,8 @@ func (v *visit) adjust() error {
 	}}); err != nil {
 		return err
 	}
-	return v.booked(v.merchant.Adjust(v.Context(), a, v.key(hashOf(v.action()+a.Reference))))
+	answer, err := v.merchant.Adjust(v.Context(), a, v.key(hashOf(v.action()+a.Reference)))
+	return v.booked(answer, err)
 }
 
 // entriesCompared is how many of a category's latest entries a new one is compared with.

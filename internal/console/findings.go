@@ -16,11 +16,11 @@ var findingsHandler = handler{
 	of: &findingsPage, actions: []string{"raise", "finding"},
 	get: showFindings,
 	post: func(v *visit) (any, error) {
-		act := v.closeTask
+		act := (*visit).closeTask
 		if v.action() == "raise" {
-			act = v.raiseFinding
+			act = (*visit).raiseFinding
 		}
-		err := act()
+		err := act(v)
 		if err != nil {
 			return v.orShow(showFindings)(nil, err)
 		}

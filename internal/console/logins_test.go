@@ -200,7 +200,7 @@ func TestProviderRolesAndLogout(t *testing.T) {
 	if !ok {
 		t.Fatal("logging out does not lead to the provider")
 	}
-	response, err := b.Get(to)
+	response, err := b.Client.Get(to)
 	if err != nil {
 		t.Fatal(err)
 	}

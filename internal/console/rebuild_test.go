@@ -119,7 +119,8 @@ func firstAllowed[C any](read func(C, string) reading, target string, callers ..
 }
 
 func (s *site) readRoute(target string) reading {
-	return firstAllowed(s.readRouteAs, target, apitest.Owner, apitest.Platform, apitest.Auditor, apitest.Agent, "processor::sandbox")
+	read := func(token client.Token, target string) reading { return s.readRouteAs(token, target) }
+	return firstAllowed(read, target, apitest.Owner, apitest.Platform, apitest.Auditor, apitest.Agent, "processor::sandbox")
 }
 
 func (s *site) readRouteAs(token client.Token, target string) reading {

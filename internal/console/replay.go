@@ -73,20 +73,19 @@ func (v *visit) plainFigures(texts ...*string) {
 
 // inShopsWords writes a replay's amounts as the other pages do.
 func (v *visit) inShopsWords(view *narrative.View) {
-	plain := v.plainFigures
 	for _, facts := range [][]narrative.Fact{view.Facts, view.Conclusion, view.Warnings, view.People.Facts, view.Proof.Facts, view.Rules.Facts} {
 		for i := range facts {
-			plain(&facts[i].Value)
+			v.plainFigures(&facts[i].Value)
 		}
 	}
 	for i := range view.Checks {
-		plain(&view.Checks[i].Limit, &view.Checks[i].Used, &view.Checks[i].Asked, &view.Checks[i].Finding)
+		v.plainFigures(&view.Checks[i].Limit, &view.Checks[i].Used, &view.Checks[i].Asked, &view.Checks[i].Finding)
 	}
 	for i := range view.Steps {
 		step := &view.Steps[i]
-		plain(&step.What)
+		v.plainFigures(&step.What)
 		for j := range step.Moved {
-			plain(&step.Moved[j].Before, &step.Moved[j].After)
+			v.plainFigures(&step.Moved[j].Before, &step.Moved[j].After)
 		}
 	}
 }

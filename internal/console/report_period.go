@@ -79,7 +79,7 @@ func (p period) months() int { return p.span().Months() }
 func (p period) shift(n int) period { return periodOf(p.span().Shift(n)) }
 
 // split returns the period's days or months, with the names that the statistics give them.
-func (p period) split(by string) (names []string, parts []period) {
+func (p period) split(by string) (names []string, periods []period) {
 	for at := p.start; at.Before(p.end); {
 		name, next := at.Format(time.DateOnly), at.AddDate(0, 0, 1)
 		if by == "month" {
@@ -88,9 +88,9 @@ func (p period) split(by string) (names []string, parts []period) {
 		if next.After(p.end) {
 			next = p.end
 		}
-		names, parts, at = append(names, name), append(parts, period{at, next}), next
+		names, periods, at = append(names, name), append(periods, period{at, next}), next
 	}
-	return names, parts
+	return names, periods
 }
 
 // query is the period as the report and the records read it.

@@ -80,7 +80,7 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 		return out
 	}
 	t.Total = row(v.say("report.total"), total, r.Period)
-	names, parts := r.Period.split(r.By)
+	names, periods := r.Period.split(r.By)
 	groups = r.sorted(groups)
 	if r.All && (r.By == "merchant" || r.By == "agent") { // a platform has thousands
 		groups, t.Pager = pageOf(v, groups)
@@ -90,7 +90,7 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 		p, filter := r.Period, []string{groupFilters[r.By], g.Group}
 		switch i, found := slices.BinarySearch(names, g.Group); {
 		case t.ByTime && found:
-			p, filter = parts[i], nil
+			p, filter = periods[i], nil
 		case g.Group == "" && t.ByRule:
 			continue
 		case g.Group == "":

@@ -136,11 +136,11 @@ func (v *visit) decideInList() (next string, err error) {
 	if err := v.checkRowIsCurrent(no); err != nil {
 		return "", err
 	}
-	act := v.actOnPayment
+	act := (*visit).actOnPayment
 	if v.action() == "approve" { // its row is the confirmation
-		act = v.decidePayment
+		act = (*visit).decidePayment
 	}
-	answer, err := act(no)
+	answer, err := act(v, no)
 	if client.IsRefusal(err) { // approving may have found a larger excess
 		if changed := v.checkRowIsCurrent(no); changed != nil {
 			return "", changed

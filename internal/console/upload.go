@@ -138,7 +138,7 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 func (u *upload) read(v *visit, form importer.Form, content []byte, listed func()) (*importer.Table, error) {
 	o := importer.Options{
 		Name: u.Name, Encoding: v.PostFormValue(optionPrefix + "encoding"), OnlySheet: v.PostFormValue(sheetOption), Lang: v.lang, Say: u.sayOf(v, form.About),
-		MaxBytes: importer.MaxUnpacked, Context: v.Context(), CodePage: sync.OnceValues(v.codePage), MaxRows: min(maxUploadRows, max(form.Most, form.Among)),
+		MaxBytes: importer.MaxUnpacked, Context: v.Context(), CodePage: sync.OnceValues(func() (string, error) { return v.codePage() }), MaxRows: min(maxUploadRows, max(form.Most, form.Among)),
 	}
 	detected, err := importer.Open(bytes.NewReader(content), form, o)
 	if err != nil {

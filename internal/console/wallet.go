@@ -165,15 +165,18 @@ func (v *visit) bookMoney() error {
 		return err
 	}
 	movement := types.Movement{Money: amount, Reference: reference}
+	var answer client.Answer[types.Changed]
 	switch v.action() {
 	case "credit":
-		return v.booked(m.Credit(ctx, movement, key))
+		answer, err = m.Credit(ctx, movement, key)
 	case "debit":
-		return v.booked(m.Debit(ctx, movement, key))
+		answer, err = m.Debit(ctx, movement, key)
 	case "reverse":
-		return v.booked(m.ReverseTopUp(ctx, types.Reversal{Money: amount, Reference: reference}, key))
+		answer, err = m.ReverseTopUp(ctx, types.Reversal{Money: amount, Reference: reference}, key)
 	case "owe":
-		return v.booked(m.RecordArrears(ctx, movement, key))
+		answer, err = m.RecordArrears(ctx, movement, key)
+	default:
+		err = v.wrong("problem.action")
 	}
-	return v.wrong("problem.action")
+	return v.booked(answer, err)
 }
