@@ -64,11 +64,11 @@ func showAccess(v *visit) (any, error) {
 	case "logins":
 		list.Members, view.Pager = pageOf(v, list.Members)
 		for _, m := range list.Members {
-			view.Members = append(view.Members, v.memberRow(m))
+			view.Members = append(view.Members, newMemberRow(v, m))
 		}
 		return view, nil
 	case "tokens":
-		view.Tokens, view.Pager, err = v.tokenRows()
+		view.Tokens, view.Pager, err = tokenRows(v)
 		return view, err
 	}
 	var opts []client.Option

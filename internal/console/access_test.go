@@ -39,12 +39,12 @@ func TestSuccessorIsNotNamedForTheAdministratorsActs(t *testing.T) {
 	v.about = types.Merchant{ID: "m1", Owner: "ning", FormerOwners: &[]string{"mei"}}
 	v.caller.Roles = []types.Membership{{Role: "platform", Account: "admin"}, {Role: "owner", Merchant: "m1"}}
 	for actor, want := range map[string]string{firstAdministrator: english("people.administrator"), "owner": "mei", "owner/ning": "ning"} {
-		if got := v.who(actor); got != want {
+		if got := who(v, actor); got != want {
 			t.Errorf("%s is called %q, want %q", actor, got, want)
 		}
 	}
 	for actor, want := range map[string]string{firstAdministrator: "the administrator", "owner/mei": "the former owner"} {
-		step, _, err := v.step(&types.Event{Type: "PayoutReviewed", Version: 1, Actor: actor, Data: []byte(`{"payout_no":"P1"}`)}, &types.Payout{})
+		step, _, err := newStep(v, &types.Event{Type: "PayoutReviewed", Version: 1, Actor: actor, Data: []byte(`{"payout_no":"P1"}`)}, &types.Payout{})
 		if err != nil || step.What != "reviewed by "+want || strings.Contains(step.Original, "the owner") {
 			t.Errorf("%s: %+v, %v", actor, step, err)
 		}
@@ -61,7 +61,7 @@ func TestOwnerWhoAdministersHasOneName(t *testing.T) {
 		v := &visit{lang: "en"}
 		v.about = types.Merchant{ID: "m1", Owner: "boss"}
 		v.caller.Roles = []types.Membership{{Role: "platform", Account: c.account}, {Role: "owner", Merchant: c.owns}}
-		got := v.who(firstAdministrator)
+		got := who(v, firstAdministrator)
 		if got != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}

@@ -11,7 +11,7 @@ import (
 var accountHandler = handler{
 	of: &accountPage, actions: []string{"password", "enrol", "confirm", "end"},
 	get:  showAccount,
-	post: func(v *visit) (any, error) { return v.orShow(showAccount)(v.actOnAccount()) },
+	post: func(v *visit) (any, error) { return orShow(v, showAccount)(actOnAccount(v)) },
 }
 
 type accountView struct {
@@ -52,7 +52,7 @@ func showAccount(v *visit) (any, error) {
 }
 
 // orShow passes on the result of an action. After an error it shows the page again, with the error.
-func (v *visit) orShow(show func(*visit) (any, error)) func(any, error) (any, error) {
+func orShow(v *visit, show func(*visit) (any, error)) func(any, error) (any, error) {
 	return func(result any, err error) (any, error) {
 		if err == nil {
 			return result, nil
@@ -65,14 +65,14 @@ func (v *visit) orShow(show func(*visit) (any, error)) func(any, error) (any, er
 	}
 }
 
-func (v *visit) actOnAccount() (any, error) {
+func actOnAccount(v *visit) (any, error) {
 	var err error
 	switch ctx := v.Context(); v.action() {
 	case "password":
 		if err = checkNewPassword(v.PostFormValue("new_password")); err == nil {
 			err = v.api.ChangePassword(ctx, types.PasswordChange{Password: v.PostFormValue("password"), NewPassword: v.PostFormValue("new_password")})
 		}
-		err = v.passwordError("password", err)
+		err = passwordError(v, "password", err)
 	case "end":
 		if err = v.api.EndSession(ctx, v.PostFormValue("session")); problemCode(err) == "NOT_FOUND" { // it has ended already
 			err = nil
@@ -84,13 +84,13 @@ func (v *visit) actOnAccount() (any, error) {
 		}
 		enrolment, err := v.merchant.EnrolSecondFactor(ctx, enrol)
 		if err != nil {
-			return nil, v.passwordError(ownerPasswordField, err)
+			return nil, passwordError(v, ownerPasswordField, err)
 		}
-		return v.showEnrolment(enrolment.Secret, enrolment.URI, nil)
+		return showEnrolment(v, enrolment.Secret, enrolment.URI, nil)
 	case "confirm":
 		_, err = v.merchant.ConfirmSecondFactor(ctx, v.PostFormValue(factorField))
 		if err != nil && !v.elsewhere(err) && problemCode(err) != "TOTP_MISSING" {
-			return v.showEnrolment(v.PostFormValue("secret"), v.PostFormValue("uri"), err)
+			return showEnrolment(v, v.PostFormValue("secret"), v.PostFormValue("uri"), err)
 		}
 	}
 	if err != nil {
@@ -103,7 +103,7 @@ func (v *visit) actOnAccount() (any, error) {
 const ownerPasswordField = "owner_password"
 
 // passwordError moves the API's errors about passwords beside their fields.
-func (v *visit) passwordError(field string, err error) error {
+func passwordError(v *visit, field string, err error) error {
 	switch problemCode(err) {
 	case "PASSWORD_WRONG":
 		return v.wrongField(field, "password.wrong")
@@ -121,7 +121,7 @@ type enrolView struct {
 	QR          template.URL
 }
 
-func (v *visit) showEnrolment(secret, uri string, problem error) (any, error) {
+func showEnrolment(v *visit, secret, uri string, problem error) (any, error) {
 	image, err := qr.DataURL(uri)
 	if err != nil {
 		return nil, v.wrong("problem.action")

@@ -22,7 +22,7 @@ const commandStart = "amends "
 // CLI, so the console shows its own sentence instead, followed by links to the pages that
 // stand for those commands.
 func (v *visit) advice(f *types.Failure) []step {
-	if link := v.ownRemedy(f); link.Href != "" {
+	if link := ownRemedy(v, f); link.Href != "" {
 		return []step{{Text: v.say("advice.own")}, link}
 	}
 	_, commands, found := strings.Cut(f.Try, commandStart)
@@ -46,7 +46,7 @@ func (v *visit) advice(f *types.Failure) []step {
 	}
 	for found {
 		args, rest := commandLine(commands)
-		if link := v.pageFor(args); link.Href != "" && !slices.Contains(all, link) && !v.isHere(link.Href) {
+		if link := pageFor(v, args); link.Href != "" && !slices.Contains(all, link) && !isHere(v, link.Href) {
 			all = append(all, link)
 		}
 		_, commands, found = strings.Cut(rest, commandStart)
@@ -55,7 +55,7 @@ func (v *visit) advice(f *types.Failure) []step {
 }
 
 // approversCheck is what an approver should find out first, or "".
-func (v *visit) approversCheck(over []types.Failure) string {
+func approversCheck(v *visit, over []types.Failure) string {
 	risk := promise.RiskToCheck(over)
 	if risk == nil {
 		return ""
@@ -71,19 +71,19 @@ func hasTypedOrder(over []types.Failure) bool {
 }
 
 // isHere reports whether an address is that of the Pay form that is shown.
-func (v *visit) isHere(address string) bool {
+func isHere(v *visit, address string) bool {
 	return v.Request != nil && v.page.name == "pay" && address == Root+"/pay?order="+escape(v.FormValue("order"))
 }
 
 // ownRemedy links to where an owner who is also the administrator changes what other owners must
 // ask the platform for. The link is empty for anybody else, and for other rules.
-func (v *visit) ownRemedy(f *types.Failure) step {
+func ownRemedy(v *visit, f *types.Failure) step {
 	if v.administrator == nil {
 		return step{}
 	}
 	switch rule := domain.Rule(f.Rule); {
 	case rule == domain.RuleOrderMissing, rule == domain.RulePayeeNotOnOrder:
-		return v.pageFor([]string{"orders", "import"})
+		return pageFor(v, []string{"orders", "import"})
 	case rule == domain.RuleOrderStateUnknown, rule == domain.RuleOrderWindowClosed, rule == domain.RuleLimitAbovePolicy, rule == domain.RuleClaimLinkForbidden:
 		return step{v.say("advice.link", "page", v.say("limits.title")), Root + "/limits"}
 	case rule == domain.RuleMerchantNotEligible, rule == domain.RuleRolloutNotInvited, f.Name == "suspended_by_platform":
@@ -122,7 +122,7 @@ func commandLine(text string) (args []string, rest string) {
 
 // pageFor links to the page that does what a command line does. The link is empty if there
 // is no such page or the user may not open it.
-func (v *visit) pageFor(args []string) step {
+func pageFor(v *visit, args []string) step {
 	for n := min(2, len(args)); n > 0; n-- {
 		verb := strings.Join(args[:n], " ")
 		for i := range v.c.pages {

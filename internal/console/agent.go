@@ -20,16 +20,16 @@ var agentHandler = handler{
 	post: func(v *visit) (any, error) {
 		id := v.PathValue("agent")
 		if v.action() == "invite" {
-			return v.orShow(showAgent)(v.invite(types.Membership{Role: string(domain.RoleAgent), Merchant: v.merchant.ID(), Account: id}, v.URL.EscapedPath()))
+			return orShow(v, showAgent)(invite(v, types.Membership{Role: string(domain.RoleAgent), Merchant: v.merchant.ID(), Account: id}, v.URL.EscapedPath()))
 		}
 		if v.action() == "limits" {
-			return v.orShow(showAgent)(v.editPolicy(v.about.Profile.Policy, (*visit).setLimits))
+			return orShow(v, showAgent)(editPolicy(v, v.about.Profile.Policy, setLimits))
 		}
-		to, err := v.actOnAgent(id)
+		to, err := actOnAgent(v, id)
 		if err == nil {
 			return v.goTo(to)
 		}
-		return v.orShow(showAgent)(nil, err)
+		return orShow(v, showAgent)(nil, err)
 	},
 }
 
@@ -59,16 +59,16 @@ func (a *agentView) title(v *visit) string { return v.say("agent.title", "id", a
 
 func showAgent(v *visit) (any, error) {
 	id := v.PathValue("agent")
-	a, err := v.agent(id)
+	a, err := agent(v, id)
 	if err != nil {
 		return nil, err
 	}
 	view := &agentView{
-		agentRow: agentRow{Agent: a}, Form: v.newForm(), Since: v.at(a.PhoneSince), Suggested: v.suggestedQuota(), Grants: v.can("grant-permissions"), Sets: v.can("set-quota"),
+		agentRow: agentRow{Agent: a}, Form: v.newForm(), Since: v.at(a.PhoneSince), Suggested: newSuggestedQuota(v), Grants: v.can("grant-permissions"), Sets: v.can("set-quota"),
 		Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner), Removes: v.can("remove-agent"),
 		Records: Root + "/records?agent=" + escape(a.ID),
 	}
-	if view.Login, err = v.staffLogins(domain.RoleAgent, id); err != nil {
+	if view.Login, err = newStaffLogins(v, domain.RoleAgent, id); err != nil {
 		return nil, err
 	}
 	for _, p := range append(slices.Clip(allPermissions), domain.PermissionApprove) {
@@ -90,8 +90,8 @@ func showAgent(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view.Tighter = v.tighterLimits(&q)
-	view.Limits = v.tighterForm(p, view.Tighter)
+	view.Tighter = tighterLimits(v, &q)
+	view.Limits = tighterForm(v, p, view.Tighter)
 	return view, nil
 }
 
@@ -104,7 +104,7 @@ func amountOf(m *types.Money) string {
 
 // quotaTyped is the quota that a form asks for. An empty field is no limit. Zero is
 // rejected: the API reads a count of zero as no limit, the opposite of what people mean.
-func (v *visit) quotaTyped() (types.QuotaPut, error) {
+func quotaTyped(v *visit) (types.QuotaPut, error) {
 	var q types.QuotaPut
 	for _, f := range []struct {
 		name string
@@ -117,7 +117,7 @@ func (v *visit) quotaTyped() (types.QuotaPut, error) {
 		if isZero(types.Money{Amount: text}) {
 			return q, v.wrongField(f.name, "quota.zero")
 		}
-		m, err := v.money(text)
+		m, err := money(v, text)
 		if err != nil {
 			return q, err
 		}
@@ -136,19 +136,19 @@ func (v *visit) quotaTyped() (types.QuotaPut, error) {
 	if q == (types.QuotaPut{}) {
 		return q, v.wrong("quota.empty")
 	}
-	return q, v.checkQuotaOrder(&q)
+	return q, checkQuotaOrder(v, &q)
 }
 
 // actOnAgent does what the pressed button says, and tells where that leads.
-func (v *visit) actOnAgent(id string) (to string, err error) {
+func actOnAgent(v *visit, id string) (to string, err error) {
 	m, ctx, key := v.merchant, v.Context(), v.key("")
 	to = v.URL.Path
 	deletion := confirmation{Action: v.action(), Facts: []keyValue{{v.say("team.id"), id}}, Danger: true}
 	switch v.action() {
 	case "grant":
-		return to, v.savePermissions(id)
+		return to, savePermissions(v, id)
 	case "quota":
-		return to, v.saveQuota(id)
+		return to, saveQuota(v, id)
 	case "enable":
 		_, err := m.EnableQuota(ctx, id, key)
 		return to, err
@@ -166,14 +166,14 @@ func (v *visit) actOnAgent(id string) (to string, err error) {
 		_, err := m.ChangePhone(ctx, types.Phone{Account: id, Phone: v.PostFormValue("phone"), Verification: &types.Verification{}}, key)
 		return to, err
 	case "remove":
-		deletion.Warning, err = v.waitingPayoutsWarning(id)
+		deletion.Warning, err = waitingPayoutsWarning(v, id)
 		if err != nil {
 			return to, err
 		}
 		for _, shop := range v.otherShops() { // the person may have another account there
 			deletion.Warning += " " + v.say("confirm.remove.elsewhere", "shop", shop.shopName())
 		}
-		deletion.Remaining = v.remainingOf(types.Membership{Role: string(domain.RoleAgent), Merchant: m.ID(), Account: id})
+		deletion.Remaining = remainingOf(v, types.Membership{Role: string(domain.RoleAgent), Merchant: m.ID(), Account: id})
 		if err := v.confirm(deletion); err != nil {
 			return to, err
 		}
@@ -185,7 +185,7 @@ func (v *visit) actOnAgent(id string) (to string, err error) {
 
 // waitingPayoutsWarning names the payouts that removing an agent would leave unfinished, by their
 // orders. It returns "" if there are none.
-func (v *visit) waitingPayoutsWarning(agent string) (string, error) {
+func waitingPayoutsWarning(v *visit, agent string) (string, error) {
 	const shown = 10
 	waiting := client.PayoutFilter{Agent: agent, Statuses: []string{string(domain.Requested), string(domain.AwaitingSMS), string(domain.AwaitingApproval)}}
 	page, err := v.merchant.PayoutsPage(v.Context(), waiting, client.Page{Limit: shown + 1})

@@ -9,7 +9,7 @@ import (
 
 // An agent may be stopped while their page is open elsewhere, so its forms change only what was edited.
 
-func (v *visit) agent(id string) (types.Agent, error) {
+func agent(v *visit, id string) (types.Agent, error) {
 	list, err := v.merchant.Agents(v.Context())
 	if err != nil {
 		return types.Agent{}, err
@@ -21,7 +21,7 @@ func (v *visit) agent(id string) (types.Agent, error) {
 	return list.Agents[i], nil
 }
 
-func (v *visit) savePermissions(id string) error {
+func savePermissions(v *visit, id string) error {
 	e, err := v.edit()
 	if err != nil {
 		return err
@@ -30,8 +30,8 @@ func (v *visit) savePermissions(id string) error {
 	return e.saved(answer.Replayed, err)
 }
 
-func (v *visit) saveQuota(id string) error {
-	a, err := v.agent(id)
+func saveQuota(v *visit, id string) error {
+	a, err := agent(v, id)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (v *visit) saveQuota(id string) error {
 	if err != nil {
 		return err
 	}
-	typed, err := e.form.quotaTyped()
+	typed, err := quotaTyped(e.form)
 	if err != nil {
 		return err
 	}

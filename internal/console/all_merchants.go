@@ -13,7 +13,7 @@ func (v *visit) coversCurrency() bool {
 }
 
 // covered is the page's merchant, or all.
-func (v *visit) covered() client.Merchant {
+func covered(v *visit) client.Merchant {
 	if v.coversCurrency() {
 		return v.api.AllMerchants()
 	}
@@ -21,15 +21,15 @@ func (v *visit) covered() client.Merchant {
 }
 
 // inScope makes an address without a query cover all merchants, if this page does.
-func (v *visit) inScope(address string) string {
+func inScope(v *visit, address string) string {
 	if !v.coversCurrency() {
 		return address
 	}
 	return address + "?currency=" + url.QueryEscape(v.FormValue("currency"))
 }
 
-// currencies are those of all merchants; v.shops has only the first few.
-func (v *visit) currencies() ([]string, error) {
+// allCurrencies are those of all merchants; v.shops has only the first few.
+func allCurrencies(v *visit) ([]string, error) {
 	list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{Currencies: true}, client.Page{Limit: 1})
 	return list.Currencies, err
 }

@@ -57,7 +57,7 @@ func (v *visit) answer() {
 		v.showStep()
 		return
 	}
-	view, err := v.handle()
+	view, err := handle(v)
 	if _, ok := view.(answered); ok || v.askConfirmation(err) {
 		return
 	}
@@ -74,7 +74,7 @@ func (v *visit) answer() {
 		return
 	}
 	if to, ok := view.(forward); ok && err == nil {
-		v.forwardTo(withMerchant(string(to), v.pinnedMerchant()))
+		forwardTo(v, withMerchant(string(to), v.pinnedMerchant()))
 		return
 	}
 	if err != nil && (isNil(view) || v.elsewhere(err)) {
@@ -94,7 +94,7 @@ func isNil(view any) bool {
 
 // handle picks the handler. A form reaches post only with one of the page's actions, so no
 // handler can mistake a missing or unknown action for a default.
-func (v *visit) handle() (any, error) {
+func handle(v *visit) (any, error) {
 	switch p := v.page; {
 	case v.Method != http.MethodPost:
 		return p.get(v)
@@ -121,7 +121,7 @@ func (v *visit) handle() (any, error) {
 type forward string
 
 // forwardTo keeps the account in a step. The panel has no cookies, so it sends its form again.
-func (v *visit) forwardTo(address string) {
+func forwardTo(v *visit, address string) {
 	typed := url.Values{}
 	for _, name := range []string{"do", "merchant", "payee", "payee_name", "payee_kind"} {
 		typed.Set(name, v.PostFormValue(name))

@@ -41,29 +41,29 @@ func figuresFor(w *types.Waiting, order *types.Order) orderFigures {
 // historyShown keeps the payout's page short on a phone.
 const historyShown = 5
 
-// orderHistory is nil for a payout without an order.
-func (v *visit) orderHistory(p *types.Payout) (*orderHistory, error) {
+// newOrderHistory is nil for a payout without an order.
+func newOrderHistory(v *visit, p *types.Payout) (*orderHistory, error) {
 	if p.OrderNo == "" {
 		return nil, nil
 	}
-	order, err := v.orderNow(p.OrderNo)
+	order, err := orderNow(v, p.OrderNo)
 	if err != nil {
 		return nil, err
 	}
 	h := &orderHistory{orderFigures: figuresFor(p.Waiting, order)}
 	if order != nil {
-		h.Elsewhere = v.elsewhereRows(order.PaidElsewhere)
+		h.Elsewhere = elsewhereRows(v, order.PaidElsewhere)
 	}
 	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: p.OrderNo}, client.Page{Limit: historyShown + 1})
 	if page.Next != "" {
 		h.All = Root + "/records?search=" + url.QueryEscape(p.OrderNo)
 	}
-	h.Others = v.recordRows(slices.DeleteFunc(page.Payouts, func(other types.Payout) bool { return other.PayoutNo == p.PayoutNo }))
+	h.Others = recordRows(v, slices.DeleteFunc(page.Payouts, func(other types.Payout) bool { return other.PayoutNo == p.PayoutNo }))
 	return h, err
 }
 
 // orderNow is nil if the order's details are not stored, or if its source fails: rejecting needs no shop.
-func (v *visit) orderNow(orderNo string) (*types.Order, error) {
+func orderNow(v *visit, orderNo string) (*types.Order, error) {
 	order, err := v.merchant.Order(v.Context(), orderNo)
 	if client.IsNotFound(err) || fromOrderSource(err) {
 		return nil, nil
@@ -73,7 +73,7 @@ func (v *visit) orderNow(orderNo string) (*types.Order, error) {
 
 // approvalRights returns what the person may do about a payout that awaits approval, in any role that
 // the console joins.
-func (v *visit) approvalRights(p *types.Payout) (approve, reject bool, err error) {
+func approvalRights(v *visit, p *types.Payout) (approve, reject bool, err error) {
 	w := p.Waiting
 	if w.For != "approval" || w.MayApprove || v.administrator == nil {
 		return w.MayApprove, w.MayReject, nil
@@ -83,7 +83,7 @@ func (v *visit) approvalRights(p *types.Payout) (approve, reject bool, err error
 }
 
 // decider is the API in the role that approves or rejects a payout. The administrator decides what the owner cannot.
-func (v *visit) decider(no string) client.Merchant {
+func decider(v *visit, no string) client.Merchant {
 	if v.administrator == nil {
 		return v.merchant
 	}
@@ -96,7 +96,7 @@ func (v *visit) decider(no string) client.Merchant {
 }
 
 // otherApprover says who approves a payout that the person cannot.
-func (v *visit) otherApprover(w *types.Waiting, own bool) string {
+func otherApprover(v *visit, w *types.Waiting, own bool) string {
 	switch {
 	case v.administrator != nil || v.caller.Role == string(domain.RolePlatform):
 		return v.say("payment.approval.administrator")
@@ -109,7 +109,7 @@ func (v *visit) otherApprover(w *types.Waiting, own bool) string {
 }
 
 // payLessAddress is the Pay form that rejects a payout for a smaller one. It is "" unless the user is the owner.
-func (v *visit) payLessAddress(orderNo, payoutNo string) string {
+func payLessAddress(v *visit, orderNo, payoutNo string) string {
 	isOwner := v.caller.Role == string(domain.RoleOwner) || v.owner != nil
 	if !isOwner || orderNo == "" || !v.open(&payPage) {
 		return ""

@@ -46,12 +46,12 @@ func TestApproverSeesTheFiguresThatLimitThePayout(t *testing.T) {
 		} else {
 			page.lacks(t, "The stored order says")
 		}
-		s.wantTaskFigures(payoutNo, c.statedTotal, c.refund)
+		wantTaskFigures(s, payoutNo, c.statedTotal, c.refund)
 	}
 }
 
 // wantTaskFigures compares the order's total and its refund, which may be "", in a payout's approval task.
-func (s *formSite) wantTaskFigures(payoutNo, total, refund string) {
+func wantTaskFigures(s *formSite, payoutNo, total, refund string) {
 	s.t.Helper()
 	all, err := s.owner().Tasks(s.t.Context())
 	s.must(nil, err)

@@ -19,7 +19,7 @@ var attachmentHandler = handler{
 		if err != nil {
 			return nil, err
 		}
-		return v.sendFile(file.Name, file.MediaType, file.Content)
+		return sendFile(v, file.Name, file.MediaType, file.Content)
 	},
 }
 
@@ -51,7 +51,7 @@ func (a *attachmentsView) Pictures() (all []attachmentRow) {
 }
 
 // attachments lists a payout's files. For a case it leaves out those of the payout's other cases.
-func (v *visit) attachments(no, dispute string, upload bool) (*attachmentsView, error) {
+func attachments(v *visit, no, dispute string, upload bool) (*attachmentsView, error) {
 	list, err := v.merchant.Attachments(v.Context(), no)
 	if err != nil {
 		return nil, err
@@ -66,7 +66,7 @@ func (v *visit) attachments(no, dispute string, upload bool) (*attachmentsView, 
 		if dispute != "" && a.Dispute != "" && a.Dispute != dispute {
 			continue
 		}
-		row := attachmentRow{Attachment: a, By: v.who(a.AttachedBy), Size: strconv.FormatInt((a.Bytes+1023)/1024, 10) + " KB", At: v.at(&a.AttachedAt)}
+		row := attachmentRow{Attachment: a, By: who(v, a.AttachedBy), Size: strconv.FormatInt((a.Bytes+1023)/1024, 10) + " KB", At: v.at(&a.AttachedAt)}
 		if a.Readable && !a.Erased {
 			row.Href = Root + "/records/" + escape(no) + "/attachments/" + a.SHA256
 		}
@@ -76,7 +76,7 @@ func (v *visit) attachments(no, dispute string, upload bool) (*attachmentsView, 
 }
 
 // actOnAttachments handles the actions "attach" and "receipt".
-func (v *visit) actOnAttachments(no, dispute string) (any, error) {
+func actOnAttachments(v *visit, no, dispute string) (any, error) {
 	if v.action() == "receipt" {
 		if _, err := v.merchant.FetchReceipt(v.Context(), no, v.key("receipt")); err != nil {
 			return nil, err
@@ -100,12 +100,12 @@ func (v *visit) actOnAttachments(no, dispute string) (any, error) {
 
 // picturesOfReplaced returns the photos of the payouts that a payout replaces, as far as the user may
 // see them. Nobody attaches those again.
-func (v *visit) picturesOfReplaced(p *types.Payout) (all []attachmentRow, _ error) {
+func picturesOfReplaced(v *visit, p *types.Payout) (all []attachmentRow, _ error) {
 	for _, member := range domain.Each(p.Chain) {
 		if member.PayoutNo == p.PayoutNo {
 			break
 		}
-		files, err := v.attachments(member.PayoutNo, "", false)
+		files, err := attachments(v, member.PayoutNo, "", false)
 		if status := statusOf(err); status == http.StatusForbidden || status == http.StatusNotFound {
 			continue
 		}

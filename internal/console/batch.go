@@ -15,9 +15,9 @@ var batchHandler = handler{
 	of: &batchPage, actions: []string{"confirm", "resend", "cancel"},
 	get: showBatch,
 	post: func(v *visit) (any, error) {
-		err := v.actOnBatch()
+		err := actOnBatch(v)
 		if err == nil {
-			return v.afterPayment(v.address())
+			return afterPayment(v, v.address())
 		}
 		view, failed := showBatch(v)
 		if failed != nil {
@@ -42,7 +42,7 @@ type batchView struct {
 	SkippedOrders []string
 }
 
-func (v *visit) batch() (types.Payouts, error) {
+func batch(v *visit) (types.Payouts, error) {
 	rows, err := strconv.Atoi(v.FormValue("rows")) // only a hint: a submitted form reads them all
 	if err != nil || rows < 1 || rows > client.MaxBatch {
 		rows = client.MaxBatch
@@ -51,7 +51,7 @@ func (v *visit) batch() (types.Payouts, error) {
 }
 
 func showBatch(v *visit) (any, error) {
-	batch, err := v.batch()
+	batch, err := batch(v)
 	if err != nil {
 		return nil, err
 	}
@@ -84,9 +84,9 @@ func showBatch(v *visit) (any, error) {
 			}
 		}
 	}
-	view.Paid, view.Sum = len(paid), v.sum(paid)
+	view.Paid, view.Sum = len(paid), sumAmounts(v, paid)
 	if waits != "" {
-		if view.Next, err = v.payment(waits); err != nil {
+		if view.Next, err = payment(v, waits); err != nil {
 			return nil, err
 		}
 		view.Next.Cancel = false // the page has one button for all rows
@@ -112,20 +112,20 @@ func failedFirst(all []types.Payout) []types.Payout {
 	return append(failed, rest...)
 }
 
-func (v *visit) actOnBatch() error {
+func actOnBatch(v *visit) error {
 	if v.action() != "cancel" {
-		_, err := v.actOnPayment(v.PostFormValue("payout"))
+		_, err := actOnPayment(v, v.PostFormValue("payout"))
 		return err
 	}
-	batch, err := v.batch()
+	batch, err := batch(v)
 	if err != nil {
 		return err
 	}
-	return v.cancelWaiting(batch.Payouts)
+	return cancelWaiting(v, batch.Payouts)
 }
 
 // cancelTogether cancels the payouts that share a code.
-func (v *visit) cancelTogether(numbers []string) error {
+func cancelTogether(v *visit, numbers []string) error {
 	var all []types.Payout
 	for some := range slices.Chunk(numbers, payoutsPerFilter) {
 		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
@@ -134,7 +134,7 @@ func (v *visit) cancelTogether(numbers []string) error {
 		}
 		all = append(all, page.Payouts...)
 	}
-	return v.cancelWaiting(all)
+	return cancelWaiting(v, all)
 }
 
 // cancelledAtOnce is what one command takes.
@@ -146,7 +146,7 @@ func awaitsStaff(p types.Payout) bool {
 }
 
 // cancelWaiting cancels, once it is confirmed, those of the payouts that await their code or approval.
-func (v *visit) cancelWaiting(all []types.Payout) error {
+func cancelWaiting(v *visit, all []types.Payout) error {
 	var numbers []string
 	var amounts []types.Money
 	for _, p := range all {
@@ -161,7 +161,7 @@ func (v *visit) cancelWaiting(all []types.Payout) error {
 		return v.wrong("batch.cancel.late")
 	}
 	count := keyValue{v.say("batch.cancel.count"), strconv.Itoa(len(numbers)) + " / " + strconv.Itoa(len(all))}
-	if err := v.confirm(confirmation{Action: "cancel_batch", Amount: new(v.sum(amounts)), Danger: true, Facts: []keyValue{count}}); err != nil {
+	if err := v.confirm(confirmation{Action: "cancel_batch", Amount: new(sumAmounts(v, amounts)), Danger: true, Facts: []keyValue{count}}); err != nil {
 		return err
 	}
 	for some := range slices.Chunk(numbers, cancelledAtOnce) {

@@ -80,7 +80,7 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 		})
 	})
 	before := clocktest.Now()
-	last := s.fill(payouts)
+	last := fill(s, payouts)
 	amy, boss, market := s.as(apitest.Agent), s.as(apitest.Owner), s.as(apitest.Platform)
 	market.get("/console/more?merchant=m1")
 	// rows is a table with as many as there may be, and asks for each.
@@ -128,7 +128,7 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 
 // fill makes a shop with so many payouts that are paid, and more agents and more that
 // waits than one page has. It returns a payout.
-func (s *site) fill(payouts int) string {
+func fill(s *site, payouts int) string {
 	s.t.Helper()
 	must := func(err error) {
 		s.t.Helper()

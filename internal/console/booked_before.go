@@ -9,10 +9,10 @@ import (
 	"github.com/amends-ledger/amends/internal/eventlog/commandid"
 )
 
-// booked returns the error of a command that books a reference, or one that says that an earlier entry has
+// checkBooked returns the error of a command that books a reference, or one that says that an earlier entry has
 // the reference: the API then repeats that entry's response, and books nothing. A form that is sent twice
 // gets the response to its own entry, and has succeeded.
-func (v *visit) booked(answer client.Answer[types.Changed], err error) error {
+func checkBooked(v *visit, answer client.Answer[types.Changed], err error) error {
 	if err != nil || !answer.Replayed || len(answer.Value.Events) == 0 {
 		return err
 	}

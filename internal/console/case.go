@@ -17,7 +17,7 @@ var caseHandler = handler{
 	of:      &casePage,
 	actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest", "rest_elsewhere"},
 	get:     showCase,
-	post:    func(v *visit) (any, error) { return v.orShow(showCase)(v.actOnCase()) },
+	post:    func(v *visit) (any, error) { return orShow(v, showCase)(actOnCase(v)) },
 }
 
 // caseDocumentHandler is a printable document of a case: "file" or "copy".
@@ -100,12 +100,12 @@ func showCase(v *visit) (any, error) {
 	}
 	open := d.State == "open"
 	view := &caseView{
-		caseRow: v.caseRow(d.Dispute), Form: v.newForm(), Resolved: v.at(d.ResolvedAt), ResolvedByName: v.who(d.ResolvedBy),
-		Reply: open && v.can("reply-to-dispute"), ForCustomer: v.speaksForCustomers(), Evidence: v.open(&evidencePage), Print: v.can("get-dispute-document"),
+		caseRow: newCaseRow(v, d.Dispute), Form: v.newForm(), Resolved: v.at(d.ResolvedAt), ResolvedByName: who(v, d.ResolvedBy),
+		Reply: open && v.can("reply-to-dispute"), ForCustomer: speaksForCustomers(v), Evidence: v.open(&evidencePage), Print: v.can("get-dispute-document"),
 		Recover: v.caller.Role == string(domain.RolePlatform) && d.PayoutStatus == string(domain.Paid),
 	}
 	for _, e := range d.History {
-		entry := caseEntry{e, v.at(&e.At), v.who(e.By)}
+		entry := caseEntry{e, v.at(&e.At), who(v, e.By)}
 		if e.Type == "opened" || e.Type == "joined" {
 			view.Complaints = append(view.Complaints, entry)
 		} else {
@@ -116,19 +116,19 @@ func showCase(v *visit) (any, error) {
 		return nil, err
 	}
 	view.Payout.PayeeOrigin = v.unusualOrigin(view.Payout.PayeeOrigin)
-	view.Requester, view.Goods = v.requester(&view.Payout), v.goodsOf(&view.Payout)
-	if view.Replay, err = v.replay(d.PayoutNo); err != nil {
+	view.Requester, view.Goods = requester(v, &view.Payout), goodsOf(v, &view.Payout)
+	if view.Replay, err = replayOf(v, d.PayoutNo); err != nil {
 		return nil, err
 	}
-	if view.Files, err = v.attachments(d.PayoutNo, d.Dispute.Dispute, open); err != nil {
+	if view.Files, err = attachments(v, d.PayoutNo, d.Dispute.Dispute, open); err != nil {
 		return nil, err
 	}
 	if owed := view.Payout.Owed; owed != nil && owed.Dispute == view.number() {
 		view.Missing = owed.Rest
 	}
-	view.CloseRest = d.RestOwed && v.mayCloseRest()
+	view.CloseRest = d.RestOwed && mayCloseRest(v)
 	if view.CloseRest {
-		if view.Elsewhere, err = v.restElsewhere(&d.Dispute); err != nil {
+		if view.Elsewhere, err = newRestElsewhere(v, &d.Dispute); err != nil {
 			return nil, err
 		}
 	}
@@ -144,7 +144,7 @@ func showCase(v *visit) (any, error) {
 	if settled {
 		view.PayLater = ""
 	}
-	view.Question, view.Requested, view.NoteBy = view.question(v), v.at(view.Payout.RequestedAt), v.noteAuthor(&view.Payout)
+	view.Question, view.Requested, view.NoteBy = view.question(v), v.at(view.Payout.RequestedAt), noteAuthor(v, &view.Payout)
 	view.CustomerReads = d.CustomerIsParty && view.Payout.Claim != ""
 	return view, err
 }
@@ -166,7 +166,7 @@ func (c *caseView) followUpAddress(v *visit) string {
 	case isAboutArrival(&c.Dispute):
 		amount = &c.Money
 	}
-	return v.followUpForm(c.OrderNo, c.number(), c.Payout.Reason, amount)
+	return followUpForm(v, c.OrderNo, c.number(), c.Payout.Reason, amount)
 }
 
 func (c *caseView) addFollowUps(v *visit) error {
@@ -174,7 +174,7 @@ func (c *caseView) addFollowUps(v *visit) error {
 	if err != nil {
 		return err
 	}
-	for _, row := range v.recordRows(later.Payouts) {
+	for _, row := range recordRows(v, later.Payouts) {
 		if row.PayoutNo == c.PayoutNo {
 			break
 		}
@@ -196,7 +196,7 @@ func (c *caseView) addFollowUps(v *visit) error {
 		if c.Suggested != "" || row.RequestedAt.Before(c.OpenedAt) {
 			continue
 		}
-		follows, err := v.followsUp(&row.Payout, &c.Dispute)
+		follows, err := followsUp(v, &row.Payout, &c.Dispute)
 		if err != nil {
 			return err
 		}
@@ -209,7 +209,7 @@ func (c *caseView) addFollowUps(v *visit) error {
 
 // followsUp reports whether a payout was requested because of a disputed one. Any other may be a second
 // compensation, and linking that would end the debt.
-func (v *visit) followsUp(p *types.Payout, d *types.Dispute) (follows bool, err error) {
+func followsUp(v *visit, p *types.Payout, d *types.Dispute) (follows bool, err error) {
 	disputed := d.PayoutNo
 	if sharesPromise(p, disputed) {
 		return true, nil
@@ -218,7 +218,7 @@ func (v *visit) followsUp(p *types.Payout, d *types.Dispute) (follows bool, err 
 	if wouldEndDebt || !v.can("list-payout-events") {
 		return false, nil
 	}
-	err = v.eachEvent(p.PayoutNo, func(event domain.Event) {
+	err = eachEvent(v, p.PayoutNo, func(event domain.Event) {
 		if requested, ok := event.(domain.PayoutRequested); ok {
 			follows = requested.Earlier == disputed
 		}
@@ -234,7 +234,7 @@ func isAboutArrival(d *types.Dispute) bool {
 	return d.Kind == domain.DisputeNotReceived || d.Kind == domain.DisputeWrongPayee
 }
 
-func (v *visit) actOnCase() (any, error) {
+func actOnCase(v *visit) (any, error) {
 	d, err := v.merchant.Dispute(v.Context(), v.caseID())
 	if err != nil {
 		return nil, err
@@ -252,17 +252,17 @@ func (v *visit) actOnCase() (any, error) {
 		reply.Internal = reply.Internal || isNote
 		speaker := v.merchant
 		if reply.Side != domain.SideCustomer {
-			speaker = v.asShop()
+			speaker = asShop(v)
 		}
 		_, err = speaker.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
 	case "close_rest":
-		err = v.closeRest(&d.Dispute)
+		err = closeRest(v, &d.Dispute)
 	case "rest_elsewhere":
-		err = v.closeRestElsewhere(&d.Dispute)
+		err = closeRestElsewhere(v, &d.Dispute)
 	case answerUphold, answerDismiss, answerStranger:
-		return v.answerCase(&d.Dispute)
+		return answerCase(v, &d.Dispute)
 	default:
-		return v.actOnAttachments(d.PayoutNo, id)
+		return actOnAttachments(v, d.PayoutNo, id)
 	}
 	if err != nil {
 		return nil, err
@@ -271,7 +271,7 @@ func (v *visit) actOnCase() (any, error) {
 }
 
 // asShop is the API as the owner, if the person is that too. Customers know the shop, and no platform.
-func (v *visit) asShop() client.Merchant {
+func asShop(v *visit) client.Merchant {
 	if v.owner == nil {
 		return v.merchant
 	}

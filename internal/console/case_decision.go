@@ -10,8 +10,8 @@ import (
 )
 
 // answerCase resolves a case, and approves its waiting resend if the pressed button said so.
-func (v *visit) answerCase(d *types.Dispute) (_ any, err error) {
-	view, action := &caseView{caseRow: v.caseRow(*d)}, v.action()
+func answerCase(v *visit, d *types.Dispute) (_ any, err error) {
+	view, action := &caseView{caseRow: newCaseRow(v, *d)}, v.action()
 	if view.Payout, err = v.merchant.Payout(v.Context(), d.PayoutNo); err != nil {
 		return nil, err
 	}
@@ -37,18 +37,18 @@ func (v *visit) answerCase(d *types.Dispute) (_ any, err error) {
 		return nil, err
 	}
 	if open && action == answerStranger {
-		if _, err := v.asShop().Contest(v.Context(), d.PayoutNo, types.DisputeOpen{Kind: domain.DisputeWrongPayee}, v.key("stranger")); err != nil {
+		if _, err := asShop(v).Contest(v.Context(), d.PayoutNo, types.DisputeOpen{Kind: domain.DisputeWrongPayee}, v.key("stranger")); err != nil {
 			return nil, err
 		}
 	}
-	if _, err := v.resolver(d, &end).ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve")); err != nil {
+	if _, err := resolver(v, d, &end).ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve")); err != nil {
 		return nil, err
 	}
 	if !pays {
 		return v.goTo(v.URL.Path)
 	}
 	resend := view.Waiting
-	if _, err := v.decider(resend.PayoutNo).ApproveFigures(v.Context(), resend.PayoutNo, resend.Waiting.Figures, "", v.key("approve")); err != nil {
+	if _, err := decider(v, resend.PayoutNo).ApproveFigures(v.Context(), resend.PayoutNo, resend.Waiting.Figures, "", v.key("approve")); err != nil {
 		return nil, err
 	}
 	return v.goTo(payoutAddress(resend.PayoutNo))
@@ -68,7 +68,7 @@ func (view *caseView) confirmMoney(v *visit, end *types.DisputeResolve, pays boo
 	}}
 	if end.Recovered == nil {
 		c.Action, c.Warning, c.Danger = "pay_again", answer.Next, true
-		return v.confirmPayout(view.Waiting.PayoutNo, c)
+		return confirmPayout(v, view.Waiting.PayoutNo, c)
 	}
 	c.Action, c.Amount = "recover", end.Recovered
 	c.Facts = append(c.Facts, v.entered("case.follow_up", "follow_up"),
@@ -76,16 +76,16 @@ func (view *caseView) confirmMoney(v *visit, end *types.DisputeResolve, pays boo
 	if pays {
 		c.Warning = answer.Label + " · " + answer.Next
 	}
-	return v.confirmPayout(view.PayoutNo, c)
+	return confirmPayout(v, view.PayoutNo, c)
 }
 
 // resolver is the owner, if the person is that too and need not be the administrator.
-func (v *visit) resolver(d *types.Dispute, end *types.DisputeResolve) client.Merchant {
+func resolver(v *visit, d *types.Dispute, end *types.DisputeResolve) client.Merchant {
 	outside := d.CustomerIsParty || d.Side != domain.SideMerchant
 	if outside || end.Recovered != nil {
 		return v.merchant
 	}
-	return v.asShop()
+	return asShop(v)
 }
 
 // resolution reads the outcome from the form. It needs the follow-ups.
@@ -95,7 +95,7 @@ func (view *caseView) resolution(v *visit) (end types.DisputeResolve, err error)
 		Outcome: domain.DisputeUpheld, Reason: cmp.Or(v.text("reason"), answer), Why: v.text("why"), FollowUp: v.text("follow_up"),
 		RepaidBy: v.text("repaid_by"), BankReference: v.text("bank_reference"),
 	}
-	if end.Recovered, err = v.optionalMoney("recovered"); err != nil {
+	if end.Recovered, err = optionalMoney(v, "recovered"); err != nil {
 		return end, err
 	}
 	dismiss := v.action() == answerDismiss
@@ -115,7 +115,7 @@ func (view *caseView) resolution(v *visit) (end types.DisputeResolve, err error)
 		end.FollowUp = domain.NoFollowUp
 	}
 	if d.State == "open" { // otherwise the form was sent twice, or the ledger refuses it
-		err = cmp.Or(v.checkRecovery(d, end.Recovered), view.checkFollowUp(v, end.FollowUp))
+		err = cmp.Or(checkRecovery(v, d, end.Recovered), view.checkFollowUp(v, end.FollowUp))
 	}
 	return end, err
 }
@@ -133,7 +133,7 @@ func (view *caseView) underpaidWarning(v *visit) string {
 }
 
 // checkRecovery refuses more than can still be recovered, before the person is asked to confirm it.
-func (v *visit) checkRecovery(d *types.Dispute, recovered *types.Money) error {
+func checkRecovery(v *visit, d *types.Dispute, recovered *types.Money) error {
 	if recovered == nil {
 		return nil
 	}

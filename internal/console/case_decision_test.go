@@ -44,7 +44,7 @@ func TestLargerPayoutOutsideThePromiseIsNotSuggested(t *testing.T) {
 	d := types.Dispute{PayoutNo: "A", Kind: domain.DisputeNotReceived, Money: apitest.CNY("10.00")}
 	for first, want := range map[string]bool{"A": true, "B": false} {
 		p := types.Payout{PayoutNo: "B", Money: apitest.CNY("25.00"), Promise: &types.Promise{Payouts: []types.PromisePayout{{PayoutNo: first}}}}
-		got, err := v.followsUp(&p, &d)
+		got, err := followsUp(v, &p, &d)
 		if err != nil || got != want {
 			t.Errorf("in the promise of %s: got %t, %v", first, got, err)
 		}

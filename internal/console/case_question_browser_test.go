@@ -19,7 +19,7 @@ func TestDecisionFitsTheScreen(t *testing.T) {
 	b := newChrome(t, s).tab(look{desk, "en", false, true})
 	b.as("platform")
 	for order, kind := range map[string]string{"o1": "not_received", "o2": "underpaid", "o3": "wrong_payee"} {
-		at := caseAddress(s.complain(order, kind)) + "?merchant=m1"
+		at := caseAddress(complain(s, order, kind)) + "?merchant=m1"
 		for width, height := range map[int64]float64{desk: 800, phone: 2 * 664} {
 			for _, lang := range []string{"en", "zh-Hans"} {
 				b.turn(look{width, lang, false, true})

@@ -9,7 +9,7 @@ import (
 )
 
 // complain opens a case about a new payout of 12.30, and returns its number.
-func (s *site) complain(order, kind string) string {
+func complain(s *site, order, kind string) string {
 	no := s.pay(order, "12.30")
 	complaint := types.DisputeOpen{Kind: kind, Why: "客户说查了两遍，和说好的不一样"}
 	if kind == "underpaid" {
@@ -30,7 +30,7 @@ func TestCaseShowsTheEvidenceForItsQuestion(t *testing.T) {
 		"o2": {"underpaid", "Was more than ¥12.30 promised?", "¥6.00", "late &lt;parcel&gt;"},
 		"o3": {"wrong_payee", "Did the ¥12.30 go to", english("replay.source")},
 	} {
-		id := s.complain(order, c[0])
+		id := complain(s, order, c[0])
 		page := owner.get(caseAddress(id))
 		page.has(t, append(c[1:], english("case.ask."+c[0]+".uphold.next"), english("case.note.send"))...)
 		page.lacks(t, english("case.reply.send")) // the customer has no link
@@ -42,7 +42,7 @@ func TestCaseShowsTheEvidenceForItsQuestion(t *testing.T) {
 func TestCaseCountsWhatWasPaidTowardTheRest(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	id, owner := s.complain("o1", "underpaid"), s.as(apitest.Owner) // 6.00 is missing
+	id, owner := complain(s, "o1", "underpaid"), s.as(apitest.Owner) // 6.00 is missing
 	first := domain.PayoutOfDispute(id)
 	part := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("4.00"), Reason: "other", AdditionalTo: &[]string{first}}, "PAID")
 	owner.act(caseAddress(id), "uphold", "reason", "owed", "follow_up", part)

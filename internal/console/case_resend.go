@@ -32,15 +32,15 @@ func (r *waitingResend) Shown() string {
 
 // addOrder adds what any approver is told about the order.
 func (r *waitingResend) addOrder(v *visit) error {
-	order, err := v.orderNow(r.OrderNo)
+	order, err := orderNow(v, r.OrderNo)
 	if err != nil {
 		return err
 	}
 	r.orderFigures = figuresFor(r.Waiting, order)
 	if r.Order != nil {
-		r.Elsewhere = v.elsewhereRows(r.Order.PaidElsewhere)
+		r.Elsewhere = elsewhereRows(v, r.Order.PaidElsewhere)
 	}
-	r.Rejected, err = v.lastRejection(r.OrderNo)
+	r.Rejected, err = lastRejection(v, r.OrderNo)
 	return err
 }
 
@@ -61,14 +61,14 @@ func (c *caseView) addWaitingResend(v *visit) error {
 		return err
 	}
 	p.PayeeOrigin = v.unusualOrigin(p.PayeeOrigin)
-	c.Waiting = &waitingResend{Payout: p, By: v.requester(&p)}
+	c.Waiting = &waitingResend{Payout: p, By: requester(v, &p)}
 	for _, f := range slices.DeleteFunc(slices.Clone(p.Waiting.Over), isAboutDispute) {
 		c.Waiting.Over = append(c.Waiting.Over, v.rule(&f))
 	}
 	if err := c.Waiting.addOrder(v); err != nil {
 		return err
 	}
-	asDecider, err := v.decider(p.PayoutNo).Payout(v.Context(), p.PayoutNo)
+	asDecider, err := decider(v, p.PayoutNo).Payout(v.Context(), p.PayoutNo)
 	blocked := p.Waiting.RequesterRemoved || len(p.Waiting.BlockedBy) > 0
 	c.Waiting.MayApprove = !blocked && asDecider.Waiting != nil && asDecider.Waiting.MayApprove
 	return err

@@ -21,12 +21,12 @@ type restElsewhere struct {
 }
 
 // mayCloseRest is false for an agent, who can close only payouts.
-func (v *visit) mayCloseRest() bool {
+func mayCloseRest(v *visit) bool {
 	return v.can("close-unpaid-payouts") && v.caller.Role != string(domain.RoleAgent)
 }
 
 // followUpForm is the address of the Pay form for a case, with an amount unless that is nil. It is "" if the person cannot pay.
-func (v *visit) followUpForm(orderNo, caseID, reason string, amount *types.Money) string {
+func followUpForm(v *visit, orderNo, caseID, reason string, amount *types.Money) string {
 	if orderNo == "" || !v.open(&payPage) {
 		return ""
 	}
@@ -37,15 +37,15 @@ func (v *visit) followUpForm(orderNo, caseID, reason string, amount *types.Money
 	return Root + payPage.path + "?" + form.Encode()
 }
 
-// restElsewhere is nil unless To do lists the case's rest, and its order can have records.
-func (v *visit) restElsewhere(d *types.Dispute) (*restElsewhere, error) {
+// newRestElsewhere is nil unless To do lists the case's rest, and its order can have records.
+func newRestElsewhere(v *visit, d *types.Dispute) (*restElsewhere, error) {
 	tasks, err := v.readTasks(briefTasks, client.DetailsOf(d.PayoutNo))
 	i := slices.IndexFunc(tasks.Tasks, func(t types.Task) bool { return todo.IsRest(&t) && t.ID == d.Dispute })
 	if i < 0 || d.OrderNo == "" {
 		return nil, err
 	}
 	rest := tasks.Tasks[i]
-	form := &restElsewhere{Records: v.elsewhereRows(domain.Each(rest.PaidElsewhere)), Asks: rest.PaidElsewhere == nil}
+	form := &restElsewhere{Records: elsewhereRows(v, domain.Each(rest.PaidElsewhere)), Asks: rest.PaidElsewhere == nil}
 	var left int64
 	if rest.Money != nil {
 		left = minorOf(types.Sum(*rest.Money))
@@ -60,13 +60,13 @@ func (v *visit) restElsewhere(d *types.Dispute) (*restElsewhere, error) {
 }
 
 // closeRest records, once it is confirmed, that the rest of an underpaid case will not be paid.
-func (v *visit) closeRest(d *types.Dispute) error {
+func closeRest(v *visit, d *types.Dispute) error {
 	why := v.text("close_why")
 	if why == "" {
 		return v.wrongField("close_why", "unpaid.why.missing")
 	}
 	c := confirmation{Action: "close_rest", NoAmount: true, Danger: true, Facts: []keyValue{{v.say("unpaid.why"), why}}}
-	if err := v.confirmPayout(d.PayoutNo, c); err != nil {
+	if err := confirmPayout(v, d.PayoutNo, c); err != nil {
 		return err
 	}
 	_, err := v.merchant.CloseUnpaid(v.Context(), []string{d.Dispute}, why, v.key("close"))
@@ -74,17 +74,17 @@ func (v *visit) closeRest(d *types.Dispute) error {
 }
 
 // closeRestElsewhere records the entered amount as paid elsewhere, if there is one, and closes the rest with the order's records.
-func (v *visit) closeRestElsewhere(d *types.Dispute) error {
+func closeRestElsewhere(v *visit, d *types.Dispute) error {
 	where := v.text("where")
 	if where == "" {
 		return v.wrongField("where", "case.elsewhere.where.missing")
 	}
-	unrecorded, err := v.optionalMoney("unrecorded")
+	unrecorded, err := optionalMoney(v, "unrecorded")
 	if err != nil {
 		return err
 	}
 	c := confirmation{Action: "rest_elsewhere", Amount: unrecorded, NoAmount: unrecorded == nil, Facts: []keyValue{{v.say("paid_elsewhere.note"), where}}}
-	if err := v.confirmPayout(d.PayoutNo, c); err != nil {
+	if err := confirmPayout(v, d.PayoutNo, c); err != nil {
 		return err
 	}
 	if unrecorded != nil {

@@ -12,7 +12,7 @@ import (
 )
 
 // ownRest returns a payout of which the owner alone has found that 12.00 is missing.
-func (s *formSite) ownRest(no string) (caseID string) {
+func ownRest(s *formSite, no string) (caseID string) {
 	ctx, id := s.t.Context(), domain.DisputeID(no, 1)
 	s.must(s.owner().Contest(ctx, no, types.DisputeOpen{Kind: "underpaid", Why: "too little", Claimed: new(apitest.CNY("12.00"))}))
 	s.must(s.owner().ResolveDispute(ctx, no, id, types.DisputeResolve{Outcome: "upheld", Reason: "she is right"}))
@@ -21,7 +21,7 @@ func (s *formSite) ownRest(no string) (caseID string) {
 
 var followUpLink = regexp.MustCompile(`href="(/console/pay\?[^"]*case=[^"]*)"`)
 
-func (p shown) followUp(t *testing.T) string {
+func followUp(p shown, t *testing.T) string {
 	t.Helper()
 	link := followUpLink.FindStringSubmatch(p.html)
 	if link == nil {
@@ -35,12 +35,12 @@ func TestRestOfTheMerchantsOwnCaseGoesToThePlatform(t *testing.T) {
 	s := &formSite{site: newSite(t)}
 	s.publish(func(p *domain.Policy) { p.OrderCountMax = 1 })
 	no := s.pay("o1", "20.00")
-	s.ownRest(no)
+	ownRest(s, no)
 	amy := s.session(apitest.Agent)
 	todo := amy.get(todoAddress)
 	todo.lacks(t, casesPath, `name="unpaid"`)
 	amy.get(payoutAddress(no)).has(t, `id="pay-follow-up"`, "¥12.00")
-	rest := payoutAt(amy.pressOn(amy.get(todo.followUp(t)), "ask"))
+	rest := payoutAt(amy.pressOn(amy.get(followUp(todo, t)), "ask"))
 
 	s.session(apitest.Owner).get(payoutAddress(rest)).has(t, english("payment.approval.platform"))
 	if _, err := s.owner().Approve(t.Context(), rest, ""); failuresOf(err, domain.RuleRoleForbidden) == nil {
@@ -59,7 +59,7 @@ func TestSingleShopApprovesTheRestOfItsOwnCaseWithOneTap(t *testing.T) {
 		s.must(s.owner().RecordPaidElsewhere(t.Context(), "r1", types.PaidElsewhereRequest{Money: apitest.CNY("1.00"), Reason: "other", External: packet}))
 	}
 	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "underpaid", "why", "too little", "claimed", "12")
-	s.wang.get(s.wang.act(opened.at, "uphold").followUp(t)).has(t, `value="ask"`)
+	s.wang.get(followUp(s.wang.act(opened.at, "uphold"), t)).has(t, `value="ask"`)
 	rest := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("12.00"), Reason: "quality", Earlier: no, PayeeOf: no}, "AWAITING_APPROVAL")
 	if !s.payout(rest).Waiting.NeedsPlatform {
 		t.Fatal("the follow-up does not need the platform")
@@ -73,7 +73,7 @@ func TestRestClosesAsPaidElsewhere(t *testing.T) {
 	for recorded, unrecorded := range map[string]string{"": "12.00", "5.00": "7.00", "12.00": ""} {
 		s, ctx := &formSite{site: newSite(t)}, t.Context()
 		no := s.pay("o1", "20.00")
-		id := s.ownRest(no)
+		id := ownRest(s, no)
 		if recorded != "" {
 			s.must(s.owner().RecordPaidElsewhere(ctx, "o1", types.PaidElsewhereRequest{Money: apitest.CNY(recorded), External: "packet"}))
 			s.session(apitest.Owner).get(todoAddress).has(t, "#rest-elsewhere")
@@ -97,7 +97,7 @@ func TestRestClosesAsPaidElsewhere(t *testing.T) {
 func TestRestStaysIfTooLittleWasPaidElsewhere(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}
-	id := s.ownRest(s.pay("o1", "20.00"))
+	id := ownRest(s, s.pay("o1", "20.00"))
 	owner := s.session(apitest.Owner)
 	owner.confirmed(owner.pressOn(owner.get(caseAddress(id)), "rest_elsewhere", "where", "red packet", "unrecorded", "5")).has(t, english("case.elsewhere.short"))
 	s.session(apitest.Owner).get(todoAddress).has(t, english("todo.dispute.rest"))
@@ -107,7 +107,7 @@ func TestToDoClosesARest(t *testing.T) {
 	t.Parallel()
 	s := &formSite{site: newSite(t)}
 	no := s.pay("o1", "20.00")
-	id := s.ownRest(no)
+	id := ownRest(s, no)
 	owner := s.session(apitest.Owner)
 	owner.get(Root+"/records?unpaid=yes").has(t, english("todo.dispute.rest")+" · ¥12.00")
 	owner.get(payoutAddress(no)).has(t, id+"#close-rest")

@@ -37,23 +37,23 @@ type caseRow struct {
 
 func caseAddress(id string) string { return Root + casesPath + "/" + escape(id) }
 
-func (v *visit) caseRow(d types.Dispute) caseRow {
-	return caseRow{Dispute: d, Href: caseAddress(d.Dispute), By: v.who(d.OpenedBy), Opened: v.at(&d.OpenedAt), Due: v.at(&d.AnswerBy)}
+func newCaseRow(v *visit, d types.Dispute) caseRow {
+	return caseRow{Dispute: d, Href: caseAddress(d.Dispute), By: who(v, d.OpenedBy), Opened: v.at(&d.OpenedAt), Due: v.at(&d.AnswerBy)}
 }
 
 // caseTabs lead to the queue in each state, and to the findings. here is a state or findingsPath.
-func (v *visit) caseTabs(here string) (tabs []choice) {
+func caseTabs(v *visit, here string) (tabs []choice) {
 	for _, state := range caseStates {
 		tabs = append(tabs, choice{v.say("cases.state." + state), Root + casesPath + "?state=" + state, state == here})
 	}
-	if v.can("list-findings") && (here == findingsPath || !v.isSingleShop() || v.hasFindings()) {
+	if v.can("list-findings") && (here == findingsPath || !v.isSingleShop() || hasFindings(v)) {
 		tabs = append(tabs, choice{v.say("findings.title"), Root + findingsPath, here == findingsPath})
 	}
 	return tabs
 }
 
 // hasFindings is also true if that is unknown.
-func (v *visit) hasFindings() bool {
+func hasFindings(v *visit) bool {
 	list, err := v.merchant.Findings(v.Context())
 	return err != nil || len(list.Findings) > 0
 }
@@ -61,7 +61,7 @@ func (v *visit) hasFindings() bool {
 func showCases(v *visit) (any, error) {
 	q := v.URL.Query()
 	state := caseStates[max(slices.Index(caseStates, q.Get("state")), 0)]
-	view := &casesView{Tabs: v.caseTabs(state), State: state, Everywhere: v.caller.Merchant == ""}
+	view := &casesView{Tabs: caseTabs(v, state), State: state, Everywhere: v.caller.Merchant == ""}
 	found, err := v.scope().DisputesPage(v.Context(), client.DisputeFilter{State: state}, client.Page{Limit: casesShown, Cursor: q.Get(cursorParameter)})
 	if err != nil {
 		return nil, err
@@ -72,14 +72,14 @@ func showCases(v *visit) (any, error) {
 		if view.Everywhere {
 			d.MerchantName, there = profiles.visit(v, d.Merchant)
 		}
-		view.Cases = append(view.Cases, there.caseRow(d))
+		view.Cases = append(view.Cases, newCaseRow(there, d))
 	}
 	view.Pager = v.newPager(found.Next)
 	return view, nil
 }
 
 // findCase is the address of the case with this ID; "" if the person has none.
-func (v *visit) findCase(id string) (string, error) {
+func findCase(v *visit, id string) (string, error) {
 	id = strings.ToUpper(id)
 	no := domain.PayoutOfDispute(id)
 	if !domain.IsPayoutNo(no) || !v.open(&casePage) {
@@ -102,12 +102,12 @@ type caseOpening struct {
 
 // speaksForCustomers reports whether the person may enter a customer's statement. A merchant may
 // not, because it is the other party.
-func (v *visit) speaksForCustomers() bool {
+func speaksForCustomers(v *visit) bool {
 	return v.caller.Role == string(domain.RolePlatform) || v.caller.Role == string(domain.RoleAuditor)
 }
 
-func (v *visit) caseOpening() (*caseOpening, error) {
-	o := &caseOpening{Kinds: domain.DisputeKinds, ForCustomer: v.speaksForCustomers() || v.administrator != nil}
+func newCaseOpening(v *visit) (*caseOpening, error) {
+	o := &caseOpening{Kinds: domain.DisputeKinds, ForCustomer: speaksForCustomers(v) || v.administrator != nil}
 	id := v.URL.Query().Get("finding")
 	if id == "" || !v.can("list-findings") {
 		return o, nil
@@ -121,16 +121,16 @@ func (v *visit) caseOpening() (*caseOpening, error) {
 }
 
 // openCase opens a case about a payout, or joins its open one, and leads to it.
-func (v *visit) openCase(no string) (any, error) {
+func openCase(v *visit, no string) (any, error) {
 	open := types.DisputeOpen{Why: v.text("why"), Kind: v.text("kind"), Side: v.text("side")}
 	if open.Why == "" {
 		return nil, v.wrongField("why", "case.text.missing")
 	}
 	var err error
-	if open.Claimed, err = v.optionalMoney("claimed"); err != nil {
+	if open.Claimed, err = optionalMoney(v, "claimed"); err != nil {
 		return nil, err
 	}
-	if open.AnswerBy, err = v.deadline("answer_by"); err != nil {
+	if open.AnswerBy, err = deadlineIn(v, "answer_by"); err != nil {
 		return nil, err
 	}
 	speaker := v.merchant
@@ -148,16 +148,16 @@ func (v *visit) openCase(no string) (any, error) {
 }
 
 // optionalMoney is the amount in a field; nil if the field is empty.
-func (v *visit) optionalMoney(field string) (*types.Money, error) {
+func optionalMoney(v *visit, field string) (*types.Money, error) {
 	if v.text(field) == "" {
 		return nil, nil
 	}
-	amount, err := v.money(v.text(field))
+	amount, err := money(v, v.text(field))
 	return &amount, err
 }
 
-// deadline is the last second of the day in a field, in the merchant's time zone; nil if the field is empty.
-func (v *visit) deadline(field string) (*time.Time, error) {
+// deadlineIn is the last second of the day in a field, in the merchant's time zone; nil if the field is empty.
+func deadlineIn(v *visit, field string) (*time.Time, error) {
 	if v.text(field) == "" {
 		return nil, nil
 	}

@@ -50,8 +50,8 @@ const (
 	maxValued = 16
 )
 
-// chart needs at least one point.
-func (v *visit) chart(title, currency string, points []point) *chart {
+// newChart needs at least one point.
+func newChart(v *visit, title, currency string, points []point) *chart {
 	var total, low, high int64
 	best, compared := points[0], false
 	for _, p := range points {
@@ -99,13 +99,13 @@ func (v *visit) chart(title, currency string, points []point) *chart {
 
 // dayChart has a bar for each of count days. paid has their minor units by date, and tick names
 // a day on the axis, or returns "".
-func (v *visit) dayChart(first time.Time, count int, currency string, paid map[string]int64, tick func(i int, day time.Time) string) *chart {
+func dayChart(v *visit, first time.Time, count int, currency string, paid map[string]int64, tick func(i int, day time.Time) string) *chart {
 	points := make([]point, count)
 	for i := range points {
 		day := first.AddDate(0, 0, i)
 		points[i] = point{Name: day.Format(time.DateOnly), Tick: tick(i, day), minor: paid[day.Format(time.DateOnly)]}
 	}
-	return v.chart(v.say("report.trend.day"), currency, points)
+	return newChart(v, v.say("report.trend.day"), currency, points)
 }
 
 // shown is an amount in the merchant's currency as people write it.

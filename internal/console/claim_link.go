@@ -21,7 +21,7 @@ type claimLinkView struct {
 	QR           template.URL
 }
 
-func (v *visit) claimLink(p *types.Payout) (view claimLinkView) {
+func claimLink(v *visit, p *types.Payout) (view claimLinkView) {
 	link := p.ClaimLink
 	if link == nil {
 		return view
@@ -29,17 +29,17 @@ func (v *visit) claimLink(p *types.Payout) (view claimLinkView) {
 	view.Awaited = p.Waiting != nil && (p.Waiting.For == "claim" || p.Waiting.For == "customer" && !strings.HasPrefix(p.Waiting.Link, "https://"))
 	view.Locked = link.InDispute && v.caller.Role != string(domain.RolePlatform)
 	if !view.Locked && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(p.RequestedBy)) {
-		view.Show, view.Manage = !link.Revoked && (link.ToStaff && v.can("show-claim-link") || v.deliversLinks()), v.can("reissue-claim-link")
+		view.Show, view.Manage = !link.Revoked && (link.ToStaff && v.can("show-claim-link") || deliversLinks(v)), v.can("reissue-claim-link")
 	}
 	return view
 }
 
 // deliversLinks reports whether the person can read links that staff cannot, so that somebody can
 // always send one. It takes a login, because a token's access would not be recorded.
-func (v *visit) deliversLinks() bool { return v.caller.User != "" && v.can("get-claim-link") }
+func deliversLinks(v *visit) bool { return v.caller.User != "" && v.can("get-claim-link") }
 
 // claimDeadline is nil unless the payout waits for the customer's account.
-func (v *visit) claimDeadline(p *types.Payout) *moment {
+func claimDeadline(v *visit, p *types.Payout) *moment {
 	if p.Waiting == nil || p.Waiting.For != "claim" {
 		return nil
 	}
@@ -51,13 +51,13 @@ func opensClaim(r *types.PayoutReceipt) bool {
 	return slices.ContainsFunc(r.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.ClaimOpened{}) })
 }
 
-func (v *visit) showClaimLink(no string) (any, error) {
-	view, err := v.recordView(no)
+func showClaimLink(v *visit, no string) (any, error) {
+	view, err := newRecordView(v, no)
 	if err != nil {
 		return nil, err
 	}
 	var shown client.Answer[types.ClaimLink]
-	if v.deliversLinks() && (view.ClaimLink == nil || !view.ClaimLink.ToStaff || !v.can("show-claim-link")) {
+	if deliversLinks(v) && (view.ClaimLink == nil || !view.ClaimLink.ToStaff || !v.can("show-claim-link")) {
 		shown.Value, err = v.merchant.ClaimLink(v.Context(), no)
 	} else {
 		shown, err = v.merchant.ShowClaimLink(v.Context(), no, v.key("show"))
@@ -68,13 +68,13 @@ func (v *visit) showClaimLink(no string) (any, error) {
 	link := &view.Link
 	link.URL, link.Show, link.Message = shown.Value.URL, false, view.State.Message
 	if link.Awaited {
-		link.Message = v.customerMessage(&view.Payout)
+		link.Message = customerMessage(v, &view.Payout)
 	}
 	link.QR, err = qr.DataURL(link.URL)
 	return view, err
 }
 
-func (v *visit) changeClaimLink(no string) (any, error) {
+func changeClaimLink(v *visit, no string) (any, error) {
 	change := v.merchant.RevokeClaimLink
 	if v.action() == "reissue" {
 		change = v.merchant.ReissueClaimLink

@@ -104,7 +104,7 @@ func TestPayNamesTheLimitOfAClaim(t *testing.T) {
 	v.caller.Role = string(domain.RoleAgent)
 	for most, want := range map[string]bool{"200.00": false, "200.01": true} {
 		r := &room{Most: new(apitest.CNY(most))}
-		r.ClaimReview = v.claimReview(&types.Order{}, r)
+		r.ClaimReview = claimReview(v, &types.Order{}, r)
 		if help := r.Help("en"); strings.Contains(help, "a claim above ¥200.00") != want {
 			t.Errorf("up to %s: %s", most, help)
 		}

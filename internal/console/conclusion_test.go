@@ -20,7 +20,7 @@ import (
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
-func (s *formSite) conclusion(no string) (c replay.Conclusion) {
+func conclusionAbout(s *formSite, no string) (c replay.Conclusion) {
 	s.t.Helper()
 	s.session(apitest.Auditor).get(Root + "/records/" + no + "/replay") // waits for the views
 	got, err := s.As(apitest.Auditor).Merchant("m1").Replay(s.t.Context(), no)
@@ -30,7 +30,7 @@ func (s *formSite) conclusion(no string) (c replay.Conclusion) {
 }
 
 // auditorReads requires texts in the conclusion of a payout's replay page.
-func (s *formSite) auditorReads(t *testing.T, no string, want ...string) {
+func auditorReads(s *formSite, t *testing.T, no string, want ...string) {
 	t.Helper()
 	got := wordsAt(t, s.session(apitest.Auditor).get(Root+"/records/"+no+"/replay"), "conclusion")
 	for _, text := range want {
@@ -77,7 +77,7 @@ func TestAuditorFindsAnAccountThatTheOwnerUploaded(t *testing.T) {
 	s.awaitStatus(no, "PAID")
 	upload("")
 
-	c := s.conclusion(no)
+	c := conclusionAbout(s, no)
 	if c.Source != replay.SourceUpload || c.Supplied.By != "owner/boss" || c.Approved == nil || c.Approved.By != c.Supplied.By {
 		t.Errorf("%+v", c)
 	}
@@ -86,7 +86,7 @@ func TestAuditorFindsAnAccountThatTheOwnerUploaded(t *testing.T) {
 	eve.get(Root+"/orders/o1").has(t, `href="/console/orders/o1/changes"`)
 	eve.get(Root+"/orders/o1/changes").has(t, english("order_changes.added"), english("order_changes.replaced"), "Owner boss", c.Supplied.Upload)
 	eve.get(Root+"/orders/o2/changes").lacks(t, "Owner boss")
-	s.auditorReads(t, no, "****9876", english("replay.source.upload", "who", "the owner (boss)", "upload", c.Supplied.Upload))
+	auditorReads(s, t, no, "****9876", english("replay.source.upload", "who", "the owner (boss)", "upload", c.Supplied.Upload))
 }
 
 func TestAuditorFindsOnePersonInTwoRoles(t *testing.T) {
@@ -107,13 +107,13 @@ func TestAuditorFindsOnePersonInTwoRoles(t *testing.T) {
 		t.Errorf("the requester's approval is answered with %d", got.status)
 	}
 
-	c := s.conclusion(no)
+	c := conclusionAbout(s, no)
 	warns(t, s.session(apitest.Platform).get(Root+"/records/"+no), "tried to approve it")
 	login, isLogin := strings.CutPrefix(c.Requested.Person, domain.PersonLogin)
 	if !isLogin || c.Approved != nil || len(c.SelfApprovals) != 1 || c.SelfApprovals[0].By != "owner/boss" {
 		t.Fatalf("%+v", c)
 	}
-	s.auditorReads(t, no, "CNY 90.00", "agent amy, as login wang, ID "+login, english("replay.separation"), "the owner (boss), as login wang, ID "+login)
+	auditorReads(s, t, no, "CNY 90.00", "agent amy, as login wang, ID "+login, english("replay.separation"), "the owner (boss), as login wang, ID "+login)
 }
 
 // A statement shows 4.10 for a payout of 8.10. Every form of the conclusion says so, before and

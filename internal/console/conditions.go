@@ -45,7 +45,7 @@ func (v *visit) conditions() (rows []conditionRow) {
 }
 
 // conditionsOnHome are all that Health lists, for those who can open it, and else those above every page.
-func (v *visit) conditionsOnHome() (rows []attentionRow) {
+func conditionsOnHome(v *visit) (rows []attentionRow) {
 	if !v.open(&healthPage) {
 		for _, c := range v.conditions() {
 			rows = append(rows, attentionRow{What: cmp.Or(c.Stops, c.What), Href: "#main", Tone: "bad", Count: 1})
@@ -98,17 +98,17 @@ func (c *Console) backupAlert() string {
 	return ""
 }
 
-func (v *visit) hasCondition(name string) bool {
+func hasCondition(v *visit, name string) bool {
 	return slices.ContainsFunc(v.conditions(), func(c conditionRow) bool { return c.Name == name })
 }
 
 // noteBackupOutage says that a payout waits for the backup, and offers to cancel it meanwhile.
-func (v *visit) noteBackupOutage(view *paymentView) {
+func noteBackupOutage(v *visit, view *paymentView) {
 	state := domain.PayoutState(view.Payout.Status)
 	if state != domain.Authorized && state != domain.Submitted {
 		return
 	}
-	if !v.hasCondition("backup_waiting") {
+	if !hasCondition(v, "backup_waiting") {
 		return
 	}
 	if state == domain.Submitted {

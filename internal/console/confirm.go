@@ -53,14 +53,14 @@ func (c *confirmation) Error() string { return "action " + c.Action + " is not c
 // confirming twice acts once.
 func (v *visit) confirm(c confirmation) error {
 	// A repeated approval finds no excess any more, so its digest is only the first part.
-	if v.PostFormValue("key") != "" && strings.HasPrefix(v.PostFormValue(confirmField), v.digest(&c)) {
+	if v.PostFormValue("key") != "" && strings.HasPrefix(v.PostFormValue(confirmField), digest(v, &c)) {
 		return nil
 	}
 	return &c
 }
 
 // digest changes with the address, any field of the form, the amount, or the excess to approve.
-func (v *visit) digest(c *confirmation) string {
+func digest(v *visit, c *confirmation) string {
 	fields := url.Values{}
 	for _, f := range v.carried(confirmField, "key") {
 		fields.Add(f.Name, strings.ReplaceAll(f.Value, "\r\n", "\n")) // browsers rewrite line endings
@@ -121,7 +121,7 @@ func (v *visit) askConfirmation(err error) bool {
 
 func (v *visit) showConfirmation(c *confirmation) {
 	key := hidden{"key", cmp.Or(v.PostFormValue("key"), v.newForm().Key)}
-	view := &confirmView{confirmation: c, To: v.address(), Fields: append(v.carried(confirmField, "key"), key), Digest: v.digest(c)}
+	view := &confirmView{confirmation: c, To: v.address(), Fields: append(v.carried(confirmField, "key"), key), Digest: digest(v, c)}
 	for _, f := range c.Excess {
 		view.Over = append(view.Over, v.rule(&f))
 	}
@@ -140,7 +140,7 @@ func (v *visit) entered(label, field string) keyValue {
 
 // confirmPayout is confirm for an action on a payout: it adds the facts that identify the
 // payout, and its amount unless c has one.
-func (v *visit) confirmPayout(no string, c confirmation) error {
+func confirmPayout(v *visit, no string, c confirmation) error {
 	p, err := v.merchant.Payout(v.Context(), no)
 	if err != nil {
 		return err
@@ -162,14 +162,14 @@ func (v *visit) confirmPayout(no string, c confirmation) error {
 		c.Amount = cmp.Or(c.Amount, &p.Money)
 	}
 	c.Facts = append([]keyValue{
-		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", customerText(v.lang, p.Customer)), v.fact("requested_by", v.requester(&p)),
+		v.fact("payout_no", p.PayoutNo), v.fact("order_no", p.OrderNo), v.fact("customer_account", customerText(v.lang, p.Customer)), v.fact("requested_by", requester(v, &p)),
 	}, c.Facts...)
 	if v.confirm(c) == nil {
 		return nil
 	}
 	if p.OrderNo != "" && v.can("get-order") {
 		if order, err := v.merchant.Order(v.Context(), p.OrderNo); err == nil { // rejecting needs no order
-			c.Elsewhere = v.elsewhereRows(order.PaidElsewhere)
+			c.Elsewhere = elsewhereRows(v, order.PaidElsewhere)
 		}
 	}
 	return &c

@@ -45,7 +45,7 @@ func TestConfirmationWithSecondFactor(t *testing.T) {
 		"rejected": func(t *testing.T, b *browser, _ string, prove func(shown) *document) {
 			page := prove(b.post("/console/team", "key", "k", "form_name", "exemption", "do", "exempt", "upto", "999"))
 			for _, f := range page.forms {
-				if f.visible().Get("upto") == "999" {
+				if visible(f).Get("upto") == "999" {
 					b.submit(f, with(f.filled(), "do", "exempt")).has(t, english("team.exemption.on", "amount", "¥7.77"))
 					return
 				}

@@ -14,11 +14,11 @@ import (
 const lowBalanceSetting = "low"
 
 // completeLowBalance reads a bare amount in the shops' currency, if they share one.
-func (v *visit) completeLowBalance(settings map[string]string) error {
+func completeLowBalance(v *visit, settings map[string]string) error {
 	if settings[lowBalanceSetting] == "" {
 		return nil
 	}
-	currencies, err := v.currencies()
+	currencies, err := allCurrencies(v)
 	if err != nil || len(currencies) != 1 {
 		return err
 	}
@@ -31,7 +31,7 @@ func (v *visit) completeLowBalance(settings map[string]string) error {
 
 // wrongSetting returns the error of the field that a connection's findings blame, or nil. An error about
 // a setting has the form "NAME: why".
-func (v *visit) wrongSetting(settings []types.ConnectionSetting, findings []types.RailTrial) error {
+func wrongSetting(v *visit, settings []types.ConnectionSetting, findings []types.RailTrial) error {
 	for _, f := range findings {
 		for _, s := range settings {
 			_, why, blamed := strings.Cut(": "+f.Tell, ": "+s.Name+": ")

@@ -25,7 +25,7 @@ var connectionsHandler = handler{
 	of: &connectionsPage, actions: []string{"confirm_sms"},
 	get: showConnections,
 	post: func(v *visit) (any, error) {
-		err := v.confirmTestSMS()
+		err := confirmTestSMS(v)
 		if err == nil {
 			return v.goOn(Root + connectionsPath)
 		}
@@ -62,7 +62,7 @@ func showConnections(v *visit) (any, error) {
 }
 
 // confirmTestSMS submits the form of the template "sms-test".
-func (v *visit) confirmTestSMS() error {
+func confirmTestSMS(v *visit) error {
 	code := v.text("test_code")
 	v.PostForm.Del("test_code") // no page repeats a code
 	if code != "" {
@@ -84,14 +84,14 @@ type connectionGroup struct {
 var connectHandler = handler{
 	of: &connectPage, actions: []string{"save", "remove", "recovery_key"},
 	get: func(v *visit) (any, error) {
-		view, err := v.connectForm()
+		view, err := connectForm(v)
 		if err != nil {
 			return nil, err
 		}
 		return view, nil
 	},
 	post: func(v *visit) (any, error) {
-		view, err := v.connectForm()
+		view, err := connectForm(v)
 		if err != nil {
 			return nil, err
 		}
@@ -99,14 +99,14 @@ var connectHandler = handler{
 		password := "password"
 		switch v.action() {
 		case "recovery_key":
-			return v.downloadRecoveryKey(view)
+			return downloadRecoveryKey(v, view)
 		case "remove":
 			password = "remove_password"
-			result, err = v.api.RemoveConnection(v.Context(), types.ConnectionRemove{Kind: view.Kind, Name: view.Saved.Name, Verification: v.proof("remove_")})
+			result, err = v.api.RemoveConnection(v.Context(), types.ConnectionRemove{Kind: view.Kind, Name: view.Saved.Name, Verification: proof(v, "remove_")})
 		default:
-			result, err = v.saveConnection(view)
+			result, err = saveConnection(v, view)
 		}
-		if wrong := v.wrongSetting(view.Settings, result.Findings); wrong != nil && !result.Changed {
+		if wrong := wrongSetting(v, view.Settings, result.Findings); wrong != nil && !result.Changed {
 			return view, wrong
 		}
 		view.Findings, view.Changed = result.Findings, result.Changed
@@ -115,7 +115,7 @@ var connectHandler = handler{
 		}
 		switch {
 		case err != nil:
-			return view, v.passwordError(password, err)
+			return view, passwordError(v, password, err)
 		case view.TopUps != nil:
 			return view, v.wrongField("keep_top_ups", "golive.top_ups.tick")
 		case !result.Changed:
@@ -154,7 +154,7 @@ type settingField struct {
 func (c *connectView) title(v *visit) string { return v.say("connect.kind." + c.Kind) }
 
 // editedConnection is the name that the submitted form or the query gives, or else the kind. It is "" for a new connection.
-func (v *visit) editedConnection(kind string) string {
+func editedConnection(v *visit, kind string) string {
 	query := v.URL.Query()
 	switch {
 	case v.PostForm.Has("saved"):
@@ -165,7 +165,7 @@ func (v *visit) editedConnection(kind string) string {
 	return cmp.Or(query.Get("name"), kind)
 }
 
-func (v *visit) connectForm() (*connectView, error) {
+func connectForm(v *visit) (*connectView, error) {
 	all, err := v.api.Connections(v.Context(), client.SkipLeftovers())
 	if err != nil {
 		return nil, err
@@ -175,7 +175,7 @@ func (v *visit) connectForm() (*connectView, error) {
 		return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 	}
 	view := &connectView{ConnectionKind: all.Kinds[i], Form: v.newForm(), Password: v.caller.User != ""}
-	edited := v.editedConnection(view.Kind)
+	edited := editedConnection(v, view.Kind)
 	for _, c := range all.Connections {
 		if c.Kind == view.Kind && (!view.Several || c.Name == edited) {
 			view.Saved = c
@@ -227,7 +227,7 @@ func settingLabel(kind, setting string) string {
 	return "connect.set." + setting
 }
 
-func (v *visit) saveConnection(view *connectView) (types.ConnectionResult, error) {
+func saveConnection(v *visit, view *connectView) (types.ConnectionResult, error) {
 	e, err := v.editIn("content", view)
 	for _, s := range view.Settings {
 		if s.Secret { // no page may repeat it
@@ -240,15 +240,15 @@ func (v *visit) saveConnection(view *connectView) (types.ConnectionResult, error
 	if removed := v.text("saved") != "" && view.Saved.Kind == ""; removed || e.overtaken("merchants") {
 		return types.ConnectionResult{}, errStaleForm()
 	}
-	save := e.form.enteredConnection(view)
-	if err := v.completeLowBalance(save.Settings); err != nil {
+	save := enteredConnection(e.form, view)
+	if err := completeLowBalance(v, save.Settings); err != nil {
 		return types.ConnectionResult{}, err
 	}
 	return v.api.SaveConnection(v.Context(), save)
 }
 
-func (v *visit) enteredConnection(view *connectView) types.ConnectionSave {
-	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.text("phone"), Verification: v.proof(""), KeepTopUps: v.text("keep_top_ups") != ""}
+func enteredConnection(v *visit, view *connectView) types.ConnectionSave {
+	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.text("phone"), Verification: proof(v, ""), KeepTopUps: v.text("keep_top_ups") != ""}
 	save.ConnectionSettings = types.ConnectionSettings{
 		Kind: view.Kind, Name: cmp.Or(view.Saved.Name, v.text("name")), Settings: map[string]string{},
 		ClaimsOnly: v.text("claims_only") != "", Closed: v.text("closed") != "",
@@ -269,14 +269,14 @@ func (v *visit) enteredConnection(view *connectView) types.ConnectionSave {
 }
 
 // proof reads the fields of the template "administrator-proof".
-func (v *visit) proof(prefix string) types.AdministratorProof {
+func proof(v *visit, prefix string) types.AdministratorProof {
 	return types.AdministratorProof{Password: v.PostFormValue(prefix + "password"), Code: v.text(prefix + "code")}
 }
 
-func (v *visit) downloadRecoveryKey(view *connectView) (any, error) {
-	key, err := v.api.RecoveryKey(v.Context(), v.proof("key_"))
+func downloadRecoveryKey(v *visit, view *connectView) (any, error) {
+	key, err := v.api.RecoveryKey(v.Context(), proof(v, "key_"))
 	if err != nil {
-		return view, v.passwordError("key_password", err)
+		return view, passwordError(v, "key_password", err)
 	}
 	v.w.Header().Set("Content-Type", "application/json")
 	v.w.Header().Set("Content-Disposition", `attachment; filename="amends-recovery-key.json"`)

@@ -16,7 +16,7 @@ type coverView struct {
 	Sets bool
 }
 
-func (v *visit) cover() (*coverView, error) {
+func coverOf(v *visit) (*coverView, error) {
 	p, err := v.nextPolicy()
 	if err != nil || p.SMSCoverMax == nil {
 		return nil, err
@@ -28,27 +28,27 @@ func (v *visit) cover() (*coverView, error) {
 }
 
 // offersCover reports whether the form that opens the service asks about a cover.
-func (v *visit) offersCover(p *domain.Policy) bool {
+func offersCover(v *visit, p *domain.Policy) bool {
 	neverOpened := v.about.Service.State == "" || v.about.Service.State == "none"
 	return neverOpened && p.SMSCoverMax != nil
 }
 
 // openingTyped is what a form says on opening the service.
-func (v *visit) openingTyped() types.ServiceOpen {
+func openingTyped(v *visit) types.ServiceOpen {
 	return types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash"), SMSCover: v.PostFormValue("sms_cover") != ""}
 }
 
-func (v *visit) setCover() (any, error) {
+func setCover(v *visit) (any, error) {
 	e, err := v.edit()
 	if err != nil {
 		return nil, err
 	}
 	cover := types.SMSCover{Total: types.Money{Amount: "0", Currency: v.about.Profile.Currency}}
 	if text := e.form.text("cover_total"); !isZero(types.Money{Amount: text}) {
-		if cover.Total, err = v.money(text); err != nil {
+		if cover.Total, err = money(v, text); err != nil {
 			return nil, err
 		}
-		view, err := v.cover()
+		view, err := coverOf(v)
 		if err != nil {
 			return nil, err
 		}

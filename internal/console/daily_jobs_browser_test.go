@@ -53,7 +53,7 @@ func (p *smallPhone) inView(selector string) {
 }
 
 // coversNothing fails if the Pay button's bar lies over the form, or cuts its own text off.
-func (p *smallPhone) coversNothing() {
+func coversNothing(p *smallPhone) {
 	p.t.Helper()
 	free := ask[bool](p.tab, `{
 		scrollTo(0, 0);
@@ -107,7 +107,7 @@ func (p *smallPhone) startPayout(order, amount, reason string) {
 	p.tap(`[name=reason][value=` + reason + `]`)
 }
 
-func (p *smallPhone) send(picture string) string {
+func send(p *smallPhone, picture string) string {
 	p.t.Helper()
 	p.has(`#judged .judged`)
 	p.inView(`[name=amount]`)
@@ -151,19 +151,19 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	if !buttonInView {
 		t.Error("the answer does not bring the button into view")
 	}
-	amy.coversNothing()
+	coversNothing(amy)
 	amy.sound("job-0-earlier")
 	amy.took("answering about an earlier payout", 3, 2)
 
 	amy.startPayout("1401", "10", "shipping")
 	amy.enter("payee", "卡号：6200 0000 0000 0013 林梅")
-	amy.send("job-1-typed")
+	send(amy, "job-1-typed")
 	amy.took("paying a typed card", 5, 3)
 	amy.sound("job-2-paid")
 
 	amy.startPayout("1402", "12", "quality")
 	amy.tap(`[name=account][value^=same]`)
-	returning := amy.send("job-3-returning")
+	returning := send(amy, "job-3-returning")
 	amy.took("paying a returning customer", 5, 2)
 
 	closed := types.Outcome{Outcome: "returned", Code: "account_closed", Evidence: "a letter from the bank"}
@@ -172,7 +172,7 @@ func TestDailyJobsFitASmallPhone(t *testing.T) {
 	amy.sound("job-4-unpaid")
 	amy.follow(`#unpaid .again`)
 	amy.enter("payee", "6200000000000039 林梅")
-	amy.send("job-5-again")
+	send(amy, "job-5-again")
 	amy.took("paying again", 4, 1)
 
 	large := types.PayoutRequest{OrderNo: "4123456789012341403", Money: apitest.CNY("90.00"), Reason: "quality", InternalNote: "开裂，已看照片", Payee: "bank:6200000000000047, 钱进"}

@@ -42,7 +42,7 @@ func TestStoryExport(t *testing.T) {
 			t.Errorf("the story has %d steps", steps)
 		}
 		b.open("/console/records?status=PAID")
-		file, err := os.ReadFile(b.export("csv"))
+		file, err := os.ReadFile(exportIn(b, "csv"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -53,7 +53,7 @@ func TestStoryExport(t *testing.T) {
 		rows, err := csv.NewReader(bytes.NewReader(file)).ReadAll()
 		wants(t, rows, err, first, second)
 
-		book, err := excelize.OpenFile(b.export("xlsx"))
+		book, err := excelize.OpenFile(exportIn(b, "xlsx"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -82,8 +82,8 @@ func wants(t *testing.T, rows [][]string, err error, payouts ...string) {
 	}
 }
 
-// export presses the button of a file format, and returns the path of the downloaded file.
-func (b *tab) export(format string) string {
+// exportIn presses the button of a file format, and returns the path of the downloaded file.
+func exportIn(b *tab, format string) string {
 	b.t.Helper()
 	path := download.File(b, b.t, func() { b.choose(`[data-file] button[value="` + format + `"]`) })
 	if filepath.Ext(path) != "."+format {

@@ -151,7 +151,7 @@ func (v *visit) editIn(template string, view any) (*edit, error) {
 	if e.original, err = url.ParseQuery(v.PostFormValue(originalField)); err != nil {
 		return nil, errStaleForm()
 	}
-	now, err := v.currentForm(template, view)
+	now, err := currentForm(v, template, view)
 	if err != nil {
 		return nil, err
 	}
@@ -177,7 +177,7 @@ func (v *visit) editIn(template string, view any) (*edit, error) {
 	return e, nil
 }
 
-func (v *visit) currentForm(template string, view any) (renderedForm, error) {
+func currentForm(v *visit, template string, view any) (renderedForm, error) {
 	var page bytes.Buffer
 	t, err := v.c.screens[string(v.lang)+"/"+v.page.name]()
 	if err == nil {

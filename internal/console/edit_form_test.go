@@ -80,24 +80,24 @@ func TestFormsSaveOnlyWhatWasEdited(t *testing.T) {
 	s, places := newEditedSite(t)
 	for _, row := range staleEdits {
 		address := withMerchant(Root+places.Replace(row.address), "m1")
-		stale := s.editForm(address, row.action)
-		shown, first, second := stale.visible(), queryOf(t, row.first), queryOf(t, places.Replace(row.second))
+		stale := editForm(s, address, row.action)
+		shown, first, second := visible(stale), queryOf(t, row.first), queryOf(t, places.Replace(row.second))
 		if row.action == "publish" {
 			first = rewriteDocument(shown)
 		}
-		s.saveForm(s.editForm(address, row.action), row.action, first)
-		want := s.editForm(address, row.action).visible()
+		saveForm(s, editForm(s, address, row.action), row.action, first)
+		want := visible(editForm(s, address, row.action))
 		for name := range first {
 			if sameValues(want[name], shown[name]) {
 				t.Fatalf("%s %s: the first tab has not changed %s", row.address, row.action, name)
 			}
 		}
-		s.saveForm(stale, row.action, second)
+		saveForm(s, stale, row.action, second)
 		maps.Copy(want, second)
 		if row.action == "grant" { // ticks are merged one by one
 			want["may"] = []string{"view", "initiate", "approve"}
 		}
-		if diff := cmp.Diff(want, s.editForm(address, row.action).visible()); diff != "" {
+		if diff := cmp.Diff(want, visible(editForm(s, address, row.action))); diff != "" {
 			t.Errorf("%s %s after the stale tab (-want +got):\n%s", row.address, row.action, diff)
 		}
 	}
@@ -111,7 +111,7 @@ func rewriteDocument(shown url.Values) url.Values {
 func TestOvertakenEditsAreRefused(t *testing.T) {
 	t.Parallel()
 	s, places := newEditedSite(t)
-	document := s.editForm(standardPolicy, "publish").visible().Get("document")
+	document := visible(editForm(s, standardPolicy, "publish")).Get("document")
 	for _, row := range []struct {
 		address, action string
 		first, second   url.Values
@@ -121,11 +121,11 @@ func TestOvertakenEditsAreRefused(t *testing.T) {
 		{"/webhooks/HOOK", "change", queryOf(t, "types=PayoutPaid"), queryOf(t, "types=PayoutFailed")}, // none would be left, which means all
 	} {
 		address := withMerchant(Root+places.Replace(row.address), "m1")
-		stale := s.editForm(address, row.action)
-		s.saveForm(s.editForm(address, row.action), row.action, row.first)
-		want := s.editForm(address, row.action).visible()
-		s.sendForm(stale, row.action, row.second).has(t, english("problem.stale"))
-		if diff := cmp.Diff(want, s.editForm(address, row.action).visible()); diff != "" {
+		stale := editForm(s, address, row.action)
+		saveForm(s, editForm(s, address, row.action), row.action, row.first)
+		want := visible(editForm(s, address, row.action))
+		sendForm(s, stale, row.action, row.second).has(t, english("problem.stale"))
+		if diff := cmp.Diff(want, visible(editForm(s, address, row.action))); diff != "" {
 			t.Errorf("%s after the stale tab (-want +got):\n%s", row.address, diff)
 		}
 	}
@@ -135,17 +135,17 @@ func TestOvertakenEditsAreRefused(t *testing.T) {
 func TestStaleFormTakesNoSuggestion(t *testing.T) {
 	t.Parallel()
 	s, _ := newEditedSite(t)
-	s.saveForm(s.editForm(standardPolicy, "payee"), "payee", queryOf(t, "payee_source=typed"))
+	saveForm(s, editForm(s, standardPolicy, "payee"), "payee", queryOf(t, "payee_source=typed"))
 	const team = Root + "/team?merchant=m1"
-	exemption, cover := s.editForm(team, "exempt"), s.editForm(team, "cover")
-	s.saveForm(s.editForm(team, "exempt"), "exempt", queryOf(t, "upto=0"))
-	s.saveForm(s.editForm(team, "cover"), "cover", queryOf(t, "cover_total=0"))
-	s.saveForm(exemption, "exempt", queryOf(t, "typed_accounts=yes"))
+	exemption, cover := editForm(s, team, "exempt"), editForm(s, team, "cover")
+	saveForm(s, editForm(s, team, "exempt"), "exempt", queryOf(t, "upto=0"))
+	saveForm(s, editForm(s, team, "cover"), "cover", queryOf(t, "cover_total=0"))
+	saveForm(s, exemption, "exempt", queryOf(t, "typed_accounts=yes"))
 	if now, err := s.owner().SMSExemption(t.Context()); err != nil || !isZero(now.Max) {
 		t.Errorf("a tick has lifted the stop: %+v, %v", now, err)
 	}
-	s.saveForm(exemption, "exempt", queryOf(t, "upto=5"))
-	s.saveForm(cover, "cover", queryOf(t, "cover_total=50"))
+	saveForm(s, exemption, "exempt", queryOf(t, "upto=5"))
+	saveForm(s, cover, "cover", queryOf(t, "cover_total=50"))
 	if now, err := s.owner().SMSExemption(t.Context()); err != nil || now.Max.Amount != "5.00" || now.TypedAccounts {
 		t.Errorf("exemption: %+v, %v", now, err)
 	}
@@ -229,7 +229,7 @@ func queryOf(t *testing.T, query string) url.Values {
 	return values
 }
 
-func (s *clearingSite) editForm(address, action string) *htmlForm {
+func editForm(s *clearingSite, address, action string) *htmlForm {
 	s.t.Helper()
 	page := readDocument(s.t, s.wang.get(address))
 	for _, f := range page.forms {
@@ -242,7 +242,7 @@ func (s *clearingSite) editForm(address, action string) *htmlForm {
 }
 
 // sendForm submits a form with changes, and confirms if it is asked to.
-func (s *clearingSite) sendForm(f *htmlForm, action string, changes url.Values) shown {
+func sendForm(s *clearingSite, f *htmlForm, action string, changes url.Values) shown {
 	s.t.Helper()
 	values := with(f.values(func(*html.Node) bool { return true }), "do", action, "password", testPassword, "key", client.NewKey())
 	maps.Copy(values, changes)
@@ -258,9 +258,9 @@ func (s *clearingSite) sendForm(f *htmlForm, action string, changes url.Values) 
 	return page.shown
 }
 
-func (s *clearingSite) saveForm(f *htmlForm, action string, changes url.Values) {
+func saveForm(s *clearingSite, f *htmlForm, action string, changes url.Values) {
 	s.t.Helper()
-	if page := s.sendForm(f, action, changes); page.status != http.StatusOK {
+	if page := sendForm(s, f, action, changes); page.status != http.StatusOK {
 		s.t.Fatalf("%s with %v: status %d: %s", action, changes, page.status, textOf(readDocument(s.t, page).find("id", "main")))
 	}
 }

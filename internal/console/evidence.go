@@ -13,7 +13,7 @@ import (
 var evidenceHandler = handler{
 	of: &evidencePage, actions: []string{"download", "reveal", "reveal_file"},
 	get:  showEvidence,
-	post: func(v *visit) (any, error) { return v.orShow(showEvidence)(v.actOnEvidence()) },
+	post: func(v *visit) (any, error) { return orShow(v, showEvidence)(actOnEvidence(v)) },
 }
 
 type evidenceView struct {
@@ -30,14 +30,14 @@ func (e *evidenceView) title(v *visit) string { return v.say("proof.of", "no", e
 func (e *evidenceView) number() string { return e.No }
 
 func showEvidence(v *visit) (any, error) {
-	view, err := v.evidenceView()
+	view, err := newEvidenceView(v)
 	if err != nil {
 		return nil, err
 	}
 	return view, nil
 }
 
-func (v *visit) evidenceView() (*evidenceView, error) {
+func newEvidenceView(v *visit) (*evidenceView, error) {
 	p, err := v.merchant.Payout(v.Context(), v.PathValue("payout"))
 	if err != nil {
 		return nil, err
@@ -46,8 +46,8 @@ func (v *visit) evidenceView() (*evidenceView, error) {
 	return &evidenceView{Form: v.newForm(), No: p.PayoutNo, PublicKey: signed.PublicKey, CanReveal: v.can("reveal-evidence")}, err
 }
 
-func (v *visit) actOnEvidence() (any, error) {
-	view, err := v.evidenceView()
+func actOnEvidence(v *visit) (any, error) {
+	view, err := newEvidenceView(v)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func (v *visit) actOnEvidence() (any, error) {
 	if v.action() == "reveal" {
 		return view, view.readValues(file)
 	}
-	return v.sendFile(view.No+".evidence.txt", "text/plain; charset=utf-8", file)
+	return sendFile(v, view.No+".evidence.txt", "text/plain; charset=utf-8", file)
 }
 
 func (e *evidenceView) readValues(file []byte) error {

@@ -22,12 +22,12 @@ import (
 var exportsHandler = handler{
 	of: &exportsPage,
 	get: func(v *visit) (any, error) {
-		list, err := v.covered().Exports(v.Context())
-		view := &exportsView{Self: v.inScope(exportsPath)}
+		list, err := covered(v).Exports(v.Context())
+		view := &exportsView{Self: inScope(v, exportsPath)}
 		for _, e := range list.Exports {
-			row := exportRow{Export: e, Made: v.at(&e.CreatedAt), Until: v.at(e.ExpiresAt), By: v.who(e.By)}
+			row := exportRow{Export: e, Made: v.at(&e.CreatedAt), Until: v.at(e.ExpiresAt), By: who(v, e.By)}
 			if e.State == "done" {
-				row.Href = v.inScope(exportsPath + "/" + escape(e.ID))
+				row.Href = inScope(v, exportsPath+"/"+escape(e.ID))
 			}
 			if hasText("problem." + e.Code) {
 				row.Why = v.say("problem." + e.Code)
@@ -44,14 +44,14 @@ var exportsHandler = handler{
 var exportHandler = handler{
 	of: &exportPage,
 	get: func(v *visit) (any, error) {
-		e, err := v.covered().Export(v.Context(), v.PathValue("export"))
+		e, err := covered(v).Export(v.Context(), v.PathValue("export"))
 		if err != nil {
 			return nil, err
 		}
 		if e.State != "done" {
-			return redirect(v.inScope(exportsPath)), nil
+			return redirect(inScope(v, exportsPath)), nil
 		}
-		return v.sendExport(e)
+		return sendExport(v, e)
 	},
 }
 
@@ -89,11 +89,11 @@ func makeExport(v *visit) (any, error) {
 	}
 	switch what := v.PostFormValue("what"); what {
 	case "payouts":
-		f := v.recordFilter()
+		f := newRecordFilter(v)
 		if v.coversCurrency() { // for the amounts of the filter
 			v.about.Profile.Currency = f.Currency
 		}
-		q, err = f.export(v, format)
+		q, err = exportOf(&f, v, format)
 	default:
 		q = types.ExportRequest{What: what, Format: format, BOM: format == "csv", Language: string(v.lang), Month: v.PostFormValue("month")}
 		q.LocalFrom = v.PostFormValue("from")
@@ -109,27 +109,27 @@ func makeExport(v *visit) (any, error) {
 		return nil, err
 	}
 	q.Translate = v.lang != explain.English && format != "hledger"
-	e, err := v.covered().CreateExport(v.Context(), q)
+	e, err := covered(v).CreateExport(v.Context(), q)
 	if err != nil {
 		return nil, err
 	}
 	soon, cancel := context.WithTimeout(v.Context(), v.c.exportSoon)
 	defer cancel()
-	e, err = v.covered().AwaitExport(soon, e.ID)
+	e, err = covered(v).AwaitExport(soon, e.ID)
 	if err != nil || e.State != "done" {
 		if err != nil && !errors.Is(err, context.DeadlineExceeded) {
 			return nil, err
 		}
-		return redirect(v.inScope(exportsPath)), nil
+		return redirect(inScope(v, exportsPath)), nil
 	}
-	return v.sendExport(e)
+	return sendExport(v, e)
 }
 
 // answered is what a handler answers that has written to the browser itself.
 type answered struct{}
 
 // sendExport sends a file for as long as the browser takes it.
-func (v *visit) sendExport(e types.Export) (any, error) {
+func sendExport(v *visit, e types.Export) (any, error) {
 	types := map[string]string{"csv": "text/csv; charset=utf-8", "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"}
 	name := fmt.Sprintf("%s-%s-%s.%s", cmp.Or(v.merchant.ID(), "all"), e.What, e.CreatedAt.In(v.zone).Format("20060102-1504"), e.Format)
 	h := v.w.Header()
@@ -138,7 +138,7 @@ func (v *visit) sendExport(e types.Export) (any, error) {
 		h.Set("Content-Type", "application/octet-stream")
 	}
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": strings.ReplaceAll(name, "/", "-")}))
-	sent, err := v.covered().ExportFile(v.Context(), e, v.longResponse())
+	sent, err := covered(v).ExportFile(v.Context(), e, longResponse(v))
 	if err != nil && sent == 0 {
 		h.Del("Content-Disposition")
 		h.Del("Content-Type")
@@ -152,16 +152,16 @@ func (v *visit) sendExport(e types.Export) (any, error) {
 }
 
 // sendFile makes the browser save a file. It never renders it, whatever the file contains.
-func (v *visit) sendFile(name, contentType string, content []byte) (any, error) {
+func sendFile(v *visit, name, contentType string, content []byte) (any, error) {
 	h := v.w.Header()
 	h.Set("Content-Type", contentType)
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
 	h.Set("Content-Security-Policy", "default-src 'none'; sandbox")
-	_, _ = v.longResponse().Write(content) // the browser reports a broken download
+	_, _ = longResponse(v).Write(content) // the browser reports a broken download
 	return answered{}, nil
 }
 
 // longResponse is for a body that may take any time, as long as the browser keeps reading.
-func (v *visit) longResponse() io.Writer {
+func longResponse(v *visit) io.Writer {
 	return deadline.Writer{ResponseWriter: v.w, Timeout: liveWrite}
 }

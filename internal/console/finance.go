@@ -20,18 +20,18 @@ var financeHandler = handler{
 	actions: []string{"break", "settle", "adjust", "reverse_entry", "close", "pair", "accept", "assign", "explain", "book", "undo", "withdraw"},
 	get:     showFinance,
 	post: func(v *visit) (any, error) {
-		act := (*visit).closeDay
+		act := closeDay
 		switch v.action() {
 		case "settle", "adjust", "reverse_entry":
-			act = (*visit).adjust
+			act = adjust
 		case "pair", "accept", "assign", "explain", "book":
-			act = (*visit).decideItems
+			act = decideItems
 		case "undo", "withdraw":
-			act = (*visit).takeBack
+			act = takeBack
 		case "break":
-			act = (*visit).closeTask
+			act = closeTask
 			if v.PostFormValue("unassigned") != "" {
-				act = (*visit).closeUnassignedBreak
+				act = closeUnassignedBreak
 			}
 		}
 		err := act(v)
@@ -94,14 +94,14 @@ func showFinance(v *visit) (any, error) {
 		CloseAll: len(v.shops) > 1, SingleShop: v.isSingleShop(),
 	}
 	for _, d := range books.ClosedDays[:min(len(books.ClosedDays), closedDaysShown)] {
-		view.Days = append(view.Days, closedDayRow{d, v.at(&d.ClosedAt), v.who(d.ClosedBy)})
+		view.Days = append(view.Days, closedDayRow{d, v.at(&d.ClosedAt), who(v, d.ClosedBy)})
 	}
 	if v.can("adjust-wallet") {
 		view.Categories = slices.DeleteFunc(slices.Clone(domain.AdjustmentCategories), func(category string) bool {
 			return category == domain.AdjustSurplus && v.caller.Role != string(domain.RolePlatform) // it creates money, like a top-up
 		})
 	}
-	if view.Closing, err = v.shownClosing(books); err != nil {
+	if view.Closing, err = shownClosing(v, books); err != nil {
 		return nil, err
 	}
 	view.Closable = closableDays(books, view.Closing.Day)
@@ -179,14 +179,14 @@ func (f *financeView) nameFiles(files []types.StatementFile) {
 }
 
 // closeDay closes a day, or a month by its last day, after showing what is still open.
-func (v *visit) closeDay() error {
+func closeDay(v *visit) error {
 	day := types.DayClose{Day: v.PostFormValue("day")}
 	day.Early = day.Day == v.c.now().In(v.zone).Format(time.DateOnly)
 	breaks, err := v.merchant.Breaks(v.Context())
 	if err != nil {
 		return err
 	}
-	closing, err := v.closing(day.Day)
+	closing, err := closingOf(v, day.Day)
 	if err != nil {
 		return err
 	}
@@ -211,7 +211,7 @@ func (v *visit) closeDay() error {
 		c.Action = "close_today"
 	}
 	if v.PostFormValue("all") != "" {
-		return v.closeDayOfAll(day, c.Warning)
+		return closeDayOfAll(v, day, c.Warning)
 	}
 	if err := v.confirm(c); err != nil {
 		return err
@@ -221,26 +221,26 @@ func (v *visit) closeDay() error {
 }
 
 // adjust books a fee, a difference or a write-off, the entry that settles a break, or a reversal.
-func (v *visit) adjust() error {
-	amount, err := v.money(v.PostFormValue("amount"))
+func adjust(v *visit) error {
+	amount, err := money(v, v.PostFormValue("amount"))
 	if err != nil {
 		return err
 	}
 	a := types.Adjustment{Category: v.PostFormValue("category"), Money: amount, Reference: strings.TrimSpace(v.PostFormValue("reference")), Settles: v.action() == "settle"}
 	a.Reverse = v.action() == "reverse_entry"
-	warning, err := v.duplicateWarning(a)
+	warning, err := duplicateWarning(v, a)
 	if err != nil {
 		return err
 	}
 	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Warning: warning, Everywhere: true, Facts: []keyValue{
-		v.walletFact(),
+		walletFact(v),
 		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)},
 		v.entered("wallet.reference", "reference"),
 	}}); err != nil {
 		return err
 	}
 	answer, err := v.merchant.Adjust(v.Context(), a, v.key(hashOf(v.action()+a.Reference)))
-	return v.booked(answer, err)
+	return checkBooked(v, answer, err)
 }
 
 // entriesCompared is how many of a category's latest entries a new one is compared with.
@@ -248,7 +248,7 @@ const entriesCompared = 100
 
 // duplicateWarning names an entry that differs from a new one only in its reference. Equal fees recur,
 // so a person decides.
-func (v *visit) duplicateWarning(a types.Adjustment) (string, error) {
+func duplicateWarning(v *visit, a types.Adjustment) (string, error) {
 	if a.Settles || a.Reverse || a.Category == domain.AdjustWriteOff || !slices.Contains(domain.AdjustmentCategories, a.Category) {
 		return "", nil // the ledger limits or rejects these
 	}
@@ -265,7 +265,7 @@ func (v *visit) duplicateWarning(a types.Adjustment) (string, error) {
 	return "", nil
 }
 
-func (v *visit) closeUnassignedBreak() error {
+func closeUnassignedBreak(v *visit) error {
 	id, why := v.PostFormValue("id"), types.BreakClose{Resolution: v.PostFormValue("resolution"), Note: v.PostFormValue("why")}
 	if why.Resolution == "" {
 		return v.wrongField("resolution", "todo.resolution.missing")

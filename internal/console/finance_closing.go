@@ -28,13 +28,13 @@ func financePath(day string) string {
 
 // shownClosing is the day that was asked for. Otherwise it is the end of last month while that has
 // statements and is not closed, or today.
-func (v *visit) shownClosing(books types.Reconciliation) (*closingView, error) {
+func shownClosing(v *visit, books types.Reconciliation) (*closingView, error) {
 	query := v.URL.Query()
 	if day := query.Get("through"); day != "" {
-		return v.closing(day)
+		return closingOf(v, day)
 	}
 	if len(books.Months) > 1 && books.Months[1].State == "due" && !query.Has("open") {
-		c, err := v.closing(books.Months[1].LastDay)
+		c, err := closingOf(v, books.Months[1].LastDay)
 		if err != nil {
 			return nil, err
 		}
@@ -42,7 +42,7 @@ func (v *visit) shownClosing(books types.Reconciliation) (*closingView, error) {
 			return c, nil
 		}
 	}
-	return v.closing(books.Today)
+	return closingOf(v, books.Today)
 }
 
 // AwaitsMonthsEnd reports whether last month is closed, and all that is open is this month's ordinary
@@ -73,19 +73,19 @@ func isOrdinaryLine(d types.Difference) bool {
 }
 
 // openedLine asks for the items that the page's address opens.
-func (v *visit) openedLine() client.Option {
+func openedLine(v *visit) client.Option {
 	skip, _ := strconv.Atoi(v.URL.Query().Get("skip")) // anything else is the first page
 	return client.OpenDifference(v.URL.Query().Get("open"), skip)
 }
 
-func (v *visit) closing(day string) (*closingView, error) {
+func closingOf(v *visit, day string) (*closingView, error) {
 	period, err := v.merchant.WalletPeriod(v.Context(), client.Days{Day: day})
 	if err != nil {
 		return nil, err
 	}
 	c := &closingView{Day: day, Period: period}
 	if v.can("get-bank-reconciliation") {
-		bank, err := v.api.BankReconciliation(v.Context(), day, period.Paid.Currency, v.openedLine())
+		bank, err := v.api.BankReconciliation(v.Context(), day, period.Paid.Currency, openedLine(v))
 		if err != nil {
 			return nil, err
 		}
@@ -97,7 +97,7 @@ func (v *visit) closing(day string) (*closingView, error) {
 
 // closeDayOfAll closes a day for every merchant. The bank reconciliation, which the warning is about,
 // covers them all.
-func (v *visit) closeDayOfAll(day types.DayClose, warning string) error {
+func closeDayOfAll(v *visit, day types.DayClose, warning string) error {
 	c := confirmation{Action: "close_all", Everywhere: true, Warning: warning, Facts: []keyValue{{v.say("finance.through"), day.Day}}}
 	if err := v.confirm(c); err != nil {
 		return err

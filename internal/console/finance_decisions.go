@@ -18,7 +18,7 @@ type decisionRow struct {
 
 func (c *closingView) listDecisions(v *visit) {
 	for _, d := range c.Bank.Decisions {
-		d.By = v.who(d.By)
+		d.By = who(v, d.By)
 		c.Decisions = append(c.Decisions, decisionRow{d, v.at(&d.At)})
 	}
 }
@@ -42,7 +42,7 @@ func (f *financeView) listFiles(v *visit) error {
 }
 
 // decideItems acts on the selected lines and items.
-func (v *visit) decideItems() error {
+func decideItems(v *visit) error {
 	d := types.BankDecision{Action: v.action(), Day: v.PostFormValue("day"), Currency: v.about.Profile.Currency, Why: v.text("why")}
 	d.Items = slices.Compact(slices.Sorted(strings.FieldsSeq(strings.Join(slices.Concat(v.PostForm["item"], v.PostForm["rest"]), " "))))
 	switch {
@@ -51,17 +51,17 @@ func (v *visit) decideItems() error {
 	case d.Action == domain.ReconcileExplain && d.Why == "":
 		return v.wrong("finance.why.missing")
 	case d.Action == domain.ReconcilePair:
-		return v.decideBank(d)
+		return decideBank(v, d)
 	}
-	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency, v.openedLine())
+	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency, openedLine(v))
 	if err != nil {
 		return err
 	}
 	switch d.Action {
 	case "assign":
-		return v.assign(d, bank)
+		return assign(v, d, bank)
 	case "accept":
-		return v.accept(d, bank)
+		return accept(v, d, bank)
 	}
 	var items []types.ReconcilingItem
 	for _, line := range bank.Differences {
@@ -72,17 +72,17 @@ func (v *visit) decideItems() error {
 	}
 	items = slices.DeleteFunc(items, func(it types.ReconcilingItem) bool { return !slices.Contains(d.Items, it.ID) })
 	if d.Action == domain.ReconcileExplain {
-		return v.explainItems(d, items)
+		return explainItems(v, d, items)
 	}
 	rows := types.BankItems{Day: d.Day, Items: d.Items}
 	if len(items) < len(d.Items) {
-		return v.requireJustBooked(rows)
+		return requireJustBooked(v, rows)
 	}
-	return v.bookRows(rows, items)
+	return bookRows(v, rows, items)
 }
 
 // explainItems asks first if the bank calls one of them a return, since a customer may be unpaid.
-func (v *visit) explainItems(d types.BankDecision, items []types.ReconcilingItem) error {
+func explainItems(v *visit, d types.BankDecision, items []types.ReconcilingItem) error {
 	c := confirmation{Action: "explain_return", Everywhere: true, Danger: true}
 	for _, it := range items {
 		amount, err := showMoney(it.Amount)
@@ -98,36 +98,36 @@ func (v *visit) explainItems(d types.BankDecision, items []types.ReconcilingItem
 			return err
 		}
 	}
-	return v.decideBank(d)
+	return decideBank(v, d)
 }
 
 // walletFact names the wallet that an entry goes to.
-func (v *visit) walletFact() keyValue {
-	return keyValue{v.say("finance.wallet"), v.shopLabel(v.merchant.ID())}
+func walletFact(v *visit) keyValue {
+	return keyValue{v.say("finance.wallet"), shopLabel(v, v.merchant.ID())}
 }
 
-func (v *visit) decideBank(d types.BankDecision) error {
+func decideBank(v *visit, d types.BankDecision) error {
 	_, err := v.api.DecideReconciliation(v.Context(), d, v.key(hashOf(d.Action+strings.Join(d.Items, " "))))
 	return err
 }
 
 // bookingReference differs for each form, since rows whose booking was undone need a new reference.
-func (v *visit) bookingReference(rows types.BankItems) string {
+func bookingReference(v *visit, rows types.BankItems) string {
 	return "bank-" + rows.Day + "-" + hashOf(v.PostFormValue("key") + strings.Join(rows.Items, " "))[:8]
 }
 
 // requireJustBooked accepts rows that are no longer open only if their confirmation is sent a second time.
-func (v *visit) requireJustBooked(rows types.BankItems) error {
+func requireJustBooked(v *visit, rows types.BankItems) error {
 	if v.PostFormValue(confirmField) != "" {
 		latest, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{v.PostFormValue("book_as")}}, client.Page{})
-		if err != nil || slices.ContainsFunc(latest.Entries, func(e types.Entry) bool { return e.Reference == v.bookingReference(rows) }) {
+		if err != nil || slices.ContainsFunc(latest.Entries, func(e types.Entry) bool { return e.Reference == bookingReference(v, rows) }) {
 			return err
 		}
 	}
 	return v.wrong("problem.ITEM_NOT_OPEN")
 }
 
-func (v *visit) bookRows(rows types.BankItems, items []types.ReconcilingItem) error {
+func bookRows(v *visit, rows types.BankItems, items []types.ReconcilingItem) error {
 	currency, sum, count := domain.Currency(v.about.Profile.Currency), int64(0), 0
 	for _, it := range items {
 		sum, count = sum+minorOf(it.Amount), count+max(it.Count, 1)
@@ -135,9 +135,9 @@ func (v *visit) bookRows(rows types.BankItems, items []types.ReconcilingItem) er
 	if sum == 0 {
 		return v.wrong("problem.ITEMS_UNBALANCED")
 	}
-	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: minor(max(sum, -sum), currency), Reference: v.bookingReference(rows), Rows: &rows}
+	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: minor(max(sum, -sum), currency), Reference: bookingReference(v, rows), Rows: &rows}
 	if err := v.confirm(confirmation{Action: "adjust", Amount: &a.Money, Everywhere: true, Facts: []keyValue{
-		v.walletFact(),
+		walletFact(v),
 		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)},
 		{explain.Header(v.lang, "", "lines"), strconv.Itoa(count)},
 	}}); err != nil {
@@ -148,7 +148,7 @@ func (v *visit) bookRows(rows types.BankItems, items []types.ReconcilingItem) er
 }
 
 // takeBack undoes a decision, or withdraws a file.
-func (v *visit) takeBack() error {
+func takeBack(v *visit) error {
 	d := types.BankDecision{Action: v.action(), Items: v.PostForm[v.action()], Why: v.text("withdraw_why")}
 	switch {
 	case len(d.Items) == 0:
@@ -156,5 +156,5 @@ func (v *visit) takeBack() error {
 	case d.Action == domain.ReconcileWithdraw && d.Why == "":
 		return v.wrong("finance.why.missing")
 	}
-	return v.decideBank(d)
+	return decideBank(v, d)
 }

@@ -92,14 +92,14 @@ func (f *financeView) listBreaks(v *visit) {
 }
 
 func (f *financeView) newRow(v *visit, d types.Difference, opened *types.OpenedDifference) differenceRow {
-	row := differenceRow{Difference: d, Form: *f.Form, Title: v.titleOf(d), Advice: v.adviceOn(d)}
+	row := differenceRow{Difference: d, Form: *f.Form, Title: titleOf(v, d), Advice: adviceOn(v, d)}
 	row.Form.Merchant = cmp.Or(d.Merchant, row.Form.Merchant)
 	row.Allowed = f.Decide
 	if d.NeedsAdministrator {
 		row.Allowed = v.can("record-recovery")
 	}
 	if len(v.shops) > 1 {
-		row.Shop = v.shopLabel(d.Merchant)
+		row.Shop = shopLabel(v, d.Merchant)
 	}
 	address := financePath(f.Closing.Day) + "&open=" + url.QueryEscape(d.ID)
 	if d.Count > 1 || d.Step == "pair" || d.Step == "" {
@@ -118,7 +118,7 @@ func (f *financeView) newRow(v *visit, d types.Difference, opened *types.OpenedD
 }
 
 // shopLabel is a merchant's name, or its ID if the page has not read that.
-func (v *visit) shopLabel(id string) string {
+func shopLabel(v *visit, id string) string {
 	if id == v.merchant.ID() {
 		return cmp.Or(v.about.Profile.Name, id)
 	}
@@ -128,7 +128,7 @@ func (v *visit) shopLabel(id string) string {
 	return id
 }
 
-func (v *visit) titleOf(d types.Difference) string {
+func titleOf(v *visit, d types.Difference) string {
 	title := v.say("finance.item." + d.Kind)
 	if d.Kind == "break" && d.Break != nil {
 		title = v.say("finance.break", "kind", v.label(explain.BreakKind, d.Break.Kind))
@@ -140,8 +140,8 @@ func (v *visit) titleOf(d types.Difference) string {
 }
 
 // adviceOn describes a line's step, in the words for its kind if there are any.
-func (v *visit) adviceOn(d types.Difference) string {
-	return v.say(differenceAdviceKey(d), "payout", d.PayoutNo, "reference", d.Reference, "wallet", v.shopLabel(cmp.Or(d.Merchant, v.merchant.ID())), "category", v.label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
+func adviceOn(v *visit, d types.Difference) string {
+	return v.say(differenceAdviceKey(d), "payout", d.PayoutNo, "reference", d.Reference, "wallet", shopLabel(v, cmp.Or(d.Merchant, v.merchant.ID())), "category", v.label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
 }
 
 func differenceAdviceKey(d types.Difference) string {
@@ -161,7 +161,7 @@ func differenceAdviceKey(d types.Difference) string {
 }
 
 // accept takes the steps of the selected lines. It asks first unless each can be undone, and concerns no customer.
-func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) error {
+func accept(v *visit, d types.BankDecision, bank types.BankReconciliation) error {
 	d.Why, d.Wallet = v.say("finance.item.other_business"), v.merchant.ID()
 	c, routine := confirmation{Action: "accept", Everywhere: true}, true
 	for _, line := range bank.Differences {
@@ -182,30 +182,30 @@ func (v *visit) accept(d types.BankDecision, bank types.BankReconciliation) erro
 		if line.Step == "book" { // the advice for its kind offers a choice, which has been made
 			step.Kind = ""
 		}
-		c.Facts = append(c.Facts, keyValue{v.titleOf(line), amount + " " + line.Text + " · " + v.adviceOn(step)})
+		c.Facts = append(c.Facts, keyValue{titleOf(v, line), amount + " " + line.Text + " · " + adviceOn(v, step)})
 	}
 	if len(c.Facts) == 0 { // the API knows whether it is a retry
-		return v.decideBank(d)
+		return decideBank(v, d)
 	}
 	if len(c.Facts) < len(d.Items) && v.PostFormValue(confirmField) == "" {
 		return v.wrong("problem.ITEM_NOT_OPEN")
 	}
-	warnings, err := v.overdrafts(d, bank)
+	warnings, err := overdrafts(v, d, bank)
 	if err != nil {
 		return err
 	}
 	c.Warning = strings.Join(warnings, " ")
 	if routine && c.Warning == "" {
-		return v.decideBank(d)
+		return decideBank(v, d)
 	}
 	if err := v.confirm(c); err != nil {
 		return err
 	}
-	return v.decideBank(d)
+	return decideBank(v, d)
 }
 
 // overdrafts has a warning for each wallet that cannot cover the entries of the selected lines.
-func (v *visit) overdrafts(d types.BankDecision, bank types.BankReconciliation) (warnings []string, _ error) {
+func overdrafts(v *visit, d types.BankDecision, bank types.BankReconciliation) (warnings []string, _ error) {
 	changes := map[string]int64{}
 	for _, line := range bank.Differences {
 		if !slices.Contains(d.Items, line.ID) || !slices.Contains([]string{"book", "return", "repayment"}, line.Step) {
@@ -215,7 +215,7 @@ func (v *visit) overdrafts(d types.BankDecision, bank types.BankReconciliation) 
 	}
 	maps.DeleteFunc(changes, func(_ string, change int64) bool { return change >= 0 })
 	for _, merchant := range slices.Sorted(maps.Keys(changes)) {
-		available, err := v.availableTo(merchant)
+		available, err := availableTo(v, merchant)
 		if err != nil {
 			return nil, err
 		}
@@ -224,13 +224,13 @@ func (v *visit) overdrafts(d types.BankDecision, bank types.BankReconciliation) 
 			if err != nil {
 				return nil, err
 			}
-			warnings = append(warnings, v.say("confirm.accept.overdraws", "wallet", v.shopLabel(merchant), "money", money))
+			warnings = append(warnings, v.say("confirm.accept.overdraws", "wallet", shopLabel(v, merchant), "money", money))
 		}
 	}
 	return warnings, nil
 }
 
-func (v *visit) availableTo(merchant string) (int64, error) {
+func availableTo(v *visit, merchant string) (int64, error) {
 	found, err := v.api.Merchant(merchant).Wallet(v.Context())
 	if err != nil || len(found.Balances) == 0 {
 		return 0, err
@@ -240,7 +240,7 @@ func (v *visit) availableTo(merchant string) (int64, error) {
 
 // assign says which payout a credit belongs to. A part of a payout moves no money yet, so it needs no confirmation
 // unless somebody else sent it.
-func (v *visit) assign(d types.BankDecision, bank types.BankReconciliation) error {
+func assign(v *visit, d types.BankDecision, bank types.BankReconciliation) error {
 	d.Action, d.PayoutNo = "accept", strings.ToUpper(v.text("payout_no"))
 	if d.PayoutNo == "" {
 		return v.wrong("finance.payout.missing")
@@ -251,14 +251,14 @@ func (v *visit) assign(d types.BankDecision, bank types.BankReconciliation) erro
 		if sender := otherSender(bank, d.Items[0], p.Payee); sender != "" {
 			c.Warning, c.Danger = v.say("confirm.assign.other_party", "party", sender), true
 		} else if slices.ContainsFunc(bank.Differences, isPart) {
-			return v.decideBank(d)
+			return decideBank(v, d)
 		}
-		c.Payout, c.Facts = &p, append(c.Facts, v.fact("order_no", p.OrderNo), v.walletFact())
+		c.Payout, c.Facts = &p, append(c.Facts, v.fact("order_no", p.OrderNo), walletFact(v))
 	}
 	if err := v.confirm(c); err != nil {
 		return err
 	}
-	return v.decideBank(d)
+	return decideBank(v, d)
 }
 
 // otherSender is the counterparty of a line or an item if it differs from a payee, or else "".

@@ -18,7 +18,7 @@ func (s *site) today() string {
 }
 
 // importRows imports rows whose D is today, and returns the result page and the IDs of the lines by kind.
-func (s *site) importRows(rows string) (shown, map[string]string) {
+func importRows(s *site, rows string) (shown, map[string]string) {
 	s.t.Helper()
 	b, file := s.upToDate(apitest.Finance), strings.ReplaceAll("交易日期,摘要,支出,收入,余额,对方户名\n"+rows, "\nD,", "\n"+s.today()+",")
 	result := b.pressOn(b.upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox"), "import")
@@ -38,7 +38,7 @@ func TestUploadAndFinanceGiveTheSameCounts(t *testing.T) {
 	s := newSite(t)
 	no := s.pay("o1", "14.10")
 	s.pay("o2", "5.00")
-	result, _ := s.importRows("D,充值,,1000.00,1000.00,\nD," + no + ",14.20,,985.80,\nD,补偿,5.00,,980.80,\n")
+	result, _ := importRows(s, "D,充值,,1000.00,1000.00,\nD,"+no+",14.20,,985.80,\nD,补偿,5.00,,980.80,\n")
 	result.has(t, english("finance.lines")+"</dt><dd>3<")
 	s.upToDate(apitest.Finance).get(financePath(s.today())+"&merchant=m1").has(t, english("finance.lines")+" <b>3<")
 }
@@ -46,7 +46,7 @@ func TestUploadAndFinanceGiveTheSameCounts(t *testing.T) {
 func TestExplainingABanksReturnAsksOnce(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	_, lines := s.importRows("D,退汇,,70.00,70.00,青山茶厂\nD,货款,,9.00,79.00,\n")
+	_, lines := importRows(s, "D,退汇,,70.00,70.00,青山茶厂\nD,货款,,9.00,79.00,\n")
 	b, path := s.upToDate(apitest.Finance), financePath(s.today())+"&merchant=m1"
 	b.pressOn(b.get(path), "explain", "item", lines["other_business"], "why", "sales")
 	b.get(path).lacks(t, lines["other_business"], "青山茶厂")
@@ -61,7 +61,7 @@ func TestAcceptingWarnsOfAnOverdraft(t *testing.T) {
 	t.Parallel()
 	for fee, warns := range map[string]bool{"1000.00": false, "1000.01": true} { // the wallet has 1000.00
 		s := newSite(t)
-		_, lines := s.importRows("D,手续费," + fee + ",,0.00,\n")
+		_, lines := importRows(s, "D,手续费,"+fee+",,0.00,\n")
 		b := s.upToDate(apitest.Finance)
 		asked := b.pressOn(b.get(financePath(s.today())+"&merchant=m1"), "accept", "item", lines["unbooked_fee"])
 		if warns {

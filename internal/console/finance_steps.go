@@ -62,7 +62,7 @@ func closableDays(books types.Reconciliation, shown string) (days []closableDay)
 
 // dueMonth is a row for To do and Home while last month is not closed, and the person can close it. It is nil
 // otherwise, and if the books cannot be read: Finance reports that.
-func (v *visit) dueMonth() *taskRow {
+func dueMonth(v *visit) *taskRow {
 	if v.merchant.ID() == "" || !v.open(&financePage) || !v.can("close-day") {
 		return nil
 	}

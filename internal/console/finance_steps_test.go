@@ -31,7 +31,7 @@ func TestFinanceLeadsThroughThreeSteps(t *testing.T) {
 		return b, page
 	}
 	afterSteps(0)
-	s.importRows("D,充值,,1000.00,1000.00,\n")
+	importRows(s, "D,充值,,1000.00,1000.00,\n")
 	b, page := afterSteps(1)
 	want := []string{`id="upload"`, `id="open-lines"`, `id="suggestions"`, `id="items"`, `name="do" value="close"`}
 	got := regexp.MustCompile(strings.Join(want, "|")).FindAllString(page.html, -1)

@@ -16,13 +16,13 @@ var findingsHandler = handler{
 	of: &findingsPage, actions: []string{"raise", "finding"},
 	get: showFindings,
 	post: func(v *visit) (any, error) {
-		act := (*visit).closeTask
+		act := closeTask
 		if v.action() == "raise" {
-			act = (*visit).raiseFinding
+			act = raiseFinding
 		}
 		err := act(v)
 		if err != nil {
-			return v.orShow(showFindings)(nil, err)
+			return orShow(v, showFindings)(nil, err)
 		}
 		return v.goTo(Root + findingsPath)
 	},
@@ -47,7 +47,7 @@ func showFindings(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &findingsView{Form: v.newForm(), Tabs: v.caseTabs(findingsPath), Raise: v.can("raise-finding"), Close: v.can("close-finding")}
+	view := &findingsView{Form: v.newForm(), Tabs: caseTabs(v, findingsPath), Raise: v.can("raise-finding"), Close: v.can("close-finding")}
 	list.Findings, view.Pager = pageOf(v, list.Findings)
 	for _, f := range list.Findings {
 		row := findingRow{Finding: f, Href: Root + searchPage.path + "?q=" + url.QueryEscape(f.About)}
@@ -62,7 +62,7 @@ func showFindings(v *visit) (any, error) {
 	return view, nil
 }
 
-func (v *visit) raiseFinding() error {
+func raiseFinding(v *visit) error {
 	f := types.FindingRaise{Finding: v.text("finding"), About: v.text("about"), Why: v.text("why")}
 	answer, err := v.merchant.RaiseFinding(v.Context(), f, v.key("raise"))
 	if err == nil && len(answer.Value.Events) == 0 {

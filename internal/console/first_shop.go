@@ -19,7 +19,7 @@ const (
 
 // startShop takes the steps that the ledger still lacks, so a form that failed halfway can be
 // sent again. It leads to the first payout if there are sample orders to pay.
-func (v *visit) startShop(s *setupView) (any, error) {
+func startShop(v *visit, s *setupView) (any, error) {
 	source := v.PostFormValue("payee_source")
 	switch {
 	case s.Agreement != nil && v.PostFormValue("read") == "":
@@ -32,7 +32,7 @@ func (v *visit) startShop(s *setupView) (any, error) {
 		source = ""
 	}
 	if s.AskShop {
-		err = v.registerShop(s.policy, source)
+		err = registerShop(v, s.policy, source)
 	} else if s.AskPolicy {
 		_, err = v.merchant.Change(v.Context(), types.MerchantPatch{PayeeSource: source}, v.key("policy"))
 	}
@@ -40,9 +40,9 @@ func (v *visit) startShop(s *setupView) (any, error) {
 		return nil, err
 	}
 	if s.Agreement != nil {
-		owner, err := v.asOwner(v.merchant.ID())
+		owner, err := asOwner(v, v.merchant.ID())
 		if err == nil {
-			_, err = owner.AcceptAgreement(v.Context(), v.openingTyped(), v.key("agreement"))
+			_, err = owner.AcceptAgreement(v.Context(), openingTyped(v), v.key("agreement"))
 		}
 		if err != nil {
 			return nil, err
@@ -51,7 +51,7 @@ func (v *visit) startShop(s *setupView) (any, error) {
 	if !s.Samples || v.PostFormValue("samples") == "" {
 		return v.goTo(setupPath)
 	}
-	if err := v.addSamples(); err != nil {
+	if err := addSamples(v); err != nil {
 		return nil, err
 	}
 	if s.Agreement == nil && !v.open(&payPage) {
@@ -61,7 +61,7 @@ func (v *visit) startShop(s *setupView) (any, error) {
 }
 
 // registerShop registers the first merchant, under a published policy if there is one.
-func (v *visit) registerShop(published *types.PolicyVersion, payeeSource string) error {
+func registerShop(v *visit, published *types.PolicyVersion, payeeSource string) error {
 	profile := types.MerchantProfile{Name: v.text("name"), Zone: v.text("zone"), Currency: strings.ToUpper(v.text("currency"))}
 	if published != nil {
 		p, err := policyIn(published)
@@ -95,7 +95,7 @@ func sampleOrder(i int) string { return fmt.Sprint(orderno.SamplePrefix, 1+i) }
 
 // addSamples stores made-up orders and tops up the wallet. The orders have an account only if the
 // shop's real ones will.
-func (v *visit) addSamples() error {
+func addSamples(v *visit) error {
 	p, err := v.nextPolicy()
 	if err != nil {
 		return err

@@ -66,7 +66,7 @@ var ledgerStates = []ledgerState{
 		s.must(nil, s.Register(s.t.Context()))
 		s.addAdministrator()
 	}},
-	{"suspended by the platform", (*formSite).suspendWithWebhook},
+	{"suspended by the platform", suspendWithWebhook},
 	{"arrears", func(s *formSite) {
 		s.openShop()
 		s.must(s.owner().DisableQuota(s.t.Context(), "amy"))
@@ -80,16 +80,16 @@ var ledgerStates = []ledgerState{
 		s.openShop()
 		s.must(s.owner().SuspendService(s.t.Context(), "holiday"))
 		s.must(s.owner().AddAutomatedAgent(s.t.Context(), types.AutomatedAgent{ID: "bot", Quota: types.QuotaPut{DailyAmount: new(apitest.CNY("50.00"))}}))
-		s.addSecondShop()
+		addSecondShop(s)
 	}},
 	{"claim", (*formSite).awaitClaim},
 	{"bank row to book", func(s *formSite) {
-		topUp := s.storeBankStatement().Items[1]
+		topUp := storeBankStatement(s).Items[1]
 		s.must(s.As(apitest.Platform).DecideReconciliation(s.t.Context(), types.BankDecision{
 			Action: "pair", Items: []string{topUp.ID, topUp.Suggestion.ID}, Day: bankDay, Currency: "CNY",
 		}))
 	}},
-	{"bank row to pair", func(s *formSite) { s.storeBankStatement() }},
+	{"bank row to pair", func(s *formSite) { storeBankStatement(s) }},
 	{"busy", (*formSite).makeBusy},
 	{"case", (*formSite).followUpCase},
 	{"removed agent", func(s *formSite) {
@@ -116,16 +116,16 @@ var ledgerStates = []ledgerState{
 		s.must(nil, s.platform().PutOrder(s.t.Context(), "o1", types.OrderFacts{Customer: "buyer-o1", Total: apitest.CNY("2.00")}))
 		s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("2.00"), Reason: "shipping"}, "PAID")
 	}},
-	{"review", (*formSite).awaitReview},
-	{"batch and complaint", (*formSite).awaitDecisions},
+	{"review", awaitReview},
+	{"batch and complaint", awaitDecisions},
 	{"refund", func(s *formSite) {
 		s.openShop()
 		s.request("2.00", "PAID")
 		facts := types.OrderFacts{State: "completed", Customer: "buyer-order-0", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("20.00"))}
 		s.must(nil, s.platform().PutOrder(s.t.Context(), "order-0", facts))
 	}},
-	{"past payouts", (*formSite).uploadPastPayouts},
-	{"unpaid", (*formSite).leaveUnpaid},
+	{"past payouts", uploadPastPayouts},
+	{"unpaid", leaveUnpaid},
 	{"logins", (*formSite).addLogins},
 	{"second factor", func(s *formSite) {
 		s.openShop()
@@ -231,7 +231,7 @@ func (s *formSite) openShop() {
 
 // addSecondShop adds an administrator who owns m2 and is an agent of m1, whose owner has no login.
 // They may take m1 over, and must switch roles for its orders.
-func (s *formSite) addSecondShop() {
+func addSecondShop(s *formSite) {
 	ctx := s.t.Context()
 	s.must(s.As(apitest.Platform).Merchant("m2").Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{Name: "Second", Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "other", Phone: "+8613600136000"},
@@ -295,7 +295,7 @@ func (s *formSite) followUpCase() {
 }
 
 // awaitDecisions has a complaint about a payout's arrival, and a batch of which one payout is approved and paid.
-func (s *formSite) awaitDecisions() {
+func awaitDecisions(s *formSite) {
 	ctx, agent := s.t.Context(), s.As(apitest.Agent).Merchant("m1")
 	s.openShop()
 	s.must(s.owner().Contest(ctx, s.request("2.00", "PAID"), types.DisputeOpen{Kind: domain.DisputeNotReceived}))
@@ -321,7 +321,7 @@ func (s *formSite) awaitDecisions() {
 }
 
 // awaitReview publishes a policy with covers and reviews, and pays a small amount to a typed account.
-func (s *formSite) awaitReview() {
+func awaitReview(s *formSite) {
 	ctx, agent := s.t.Context(), s.As(apitest.Agent).Merchant("m1")
 	s.openShop()
 	p := testpolicy.Plain("CNY")
@@ -340,7 +340,7 @@ func (s *formSite) awaitReview() {
 }
 
 // uploadPastPayouts keeps the result of an upload, which offers to undo it.
-func (s *formSite) uploadPastPayouts() {
+func uploadPastPayouts(s *formSite) {
 	s.openShop()
 	defer s.refusal.Store(s.refusal.Swap(nil))
 	b := s.session(apitest.Owner)
@@ -351,7 +351,7 @@ func (s *formSite) uploadPastPayouts() {
 const bankDay = "2099-12-31"
 
 // storeBankStatement adds a statement with a credit of 7.00 and the shop's top-up.
-func (s *formSite) storeBankStatement() types.BankReconciliation {
+func storeBankStatement(s *formSite) types.BankReconciliation {
 	s.openShop()
 	s.must(s.As(apitest.Platform).StoreStatementFile(s.t.Context(), types.StatementFileInfo{
 		Name: "bank.csv", Rail: sandbox.Name, Totals: []types.StatementTotals{{ClosingBalance: "1007"}},
@@ -363,7 +363,7 @@ func (s *formSite) storeBankStatement() types.BankReconciliation {
 }
 
 // storeCredit adds a later statement with money that was sent back, and returns the ID of its line.
-func (s *formSite) storeCredit(amount string) string {
+func storeCredit(s *formSite, amount string) string {
 	s.must(s.As(apitest.Platform).StoreStatementFile(s.t.Context(), types.StatementFileInfo{
 		Name: "later.csv", Rail: sandbox.Name, Totals: []types.StatementTotals{{ClosingBalance: amount}},
 		Movements: []types.StatementMovement{{Day: bankDay, Amount: amount, Text: "退汇"}},

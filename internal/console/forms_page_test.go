@@ -144,7 +144,7 @@ func (f *htmlForm) values(filter func(*html.Node) bool) url.Values {
 }
 
 // visible are the values that a person sees in the form, without secrets.
-func (f *htmlForm) visible() url.Values {
+func visible(f *htmlForm) url.Values {
 	return f.values(func(n *html.Node) bool { return !isHidden(n) && !isSecret(n) })
 }
 

@@ -91,7 +91,7 @@ func TestPayRequestsWhatWasTypedOverItsLink(t *testing.T) {
 	b := s.session(apitest.Agent)
 	page := readDocument(t, b.get("/console/pay?order=o1&amount=30&reason=shipping&internal_note=from+the+link"))
 	f := page.forms[slices.IndexFunc(page.forms, func(f *htmlForm) bool { return slices.Contains(f.actions(), "ask") })]
-	if got := f.visible().Get("amount"); got != "30" {
+	if got := visible(f).Get("amount"); got != "30" {
 		t.Fatalf("the link fills in the amount %q, want 30", got)
 	}
 	b.submit(f, with(f.values(isHidden), "amount", "8", "reason", "quality", "internal_note", "", "do", "ask"))

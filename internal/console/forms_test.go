@@ -343,7 +343,7 @@ func (c formCheck) checkKept(after string, result *document, entered url.Values)
 			want[name] = entered[name]
 		}
 	}
-	if len(want) == 0 && len(c.form.visible()) == 0 {
+	if len(want) == 0 && len(visible(c.form)) == 0 {
 		return
 	}
 	if i := slices.IndexFunc(result.forms, func(f *htmlForm) bool { return f.to == Root+"/step-up" }); i >= 0 {
@@ -361,12 +361,12 @@ func (c formCheck) checkKept(after string, result *document, entered url.Values)
 	}
 	for i, f := range result.forms {
 		if i != c.index {
-			if diff := cmp.Diff(c.page.forms[i].visible(), f.visible()); diff != "" {
+			if diff := cmp.Diff(visible(c.page.forms[i]), visible(f)); diff != "" {
 				c.errorf("after %s the other form %s has changed (-want +got):\n%s", after, f.source, diff)
 			}
 			continue
 		}
-		if diff := cmp.Diff(want, f.visible()); diff != "" {
+		if diff := cmp.Diff(want, visible(f)); diff != "" {
 			c.errorf("after %s values are lost (-want +got):\n%s", after, diff)
 		}
 		for n := range f.node.Ancestors() {

@@ -52,7 +52,7 @@ func (w trail) confirmTwice(t *testing.T) {
 			s.must(s.platform().Adjust(t.Context(), entry))
 		}
 		if values.Get("do") == "assign" {
-			values = with(values, "payout_no", s.request("6.00", "PAID"), "item", s.storeCredit("6"))
+			values = with(values, "payout_no", s.request("6.00", "PAID"), "item", storeCredit(s, "6"))
 		}
 		page = b.submit(f, values)
 	}

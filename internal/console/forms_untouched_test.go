@@ -40,7 +40,7 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 		for i := range load() {
 			f := load()[i] // the forms of one page share an idempotency key
 			required := func(n *html.Node) bool { return hasAttribute(n, "required") && attribute(n, "value") == "" }
-			if len(f.visible()) == 0 || slices.ContainsFunc(f.fields, required) { // nothing to edit, or a browser would not send it
+			if len(visible(f)) == 0 || slices.ContainsFunc(f.fields, required) { // nothing to edit, or a browser would not send it
 				continue
 			}
 			want := settings()

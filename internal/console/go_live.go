@@ -19,7 +19,7 @@ var goLiveHandler = handler{
 			return v.goOn(Root + "/platform/live")
 		}
 		view, failed := showGoLive(v)
-		return view, cmp.Or(v.passwordError("password", err), failed)
+		return view, cmp.Or(passwordError(v, "password", err), failed)
 	},
 }
 

@@ -20,11 +20,11 @@ type handOverForm struct {
 // changesSearched is how many of a merchant's latest access changes are searched for its founder.
 const changesSearched = 200
 
-func (v *visit) handOverForm() (*handOverForm, error) {
+func newHandOverForm(v *visit) (*handOverForm, error) {
 	if !v.can("change-owner") {
 		return nil, nil
 	}
-	founder, err := v.isFounder()
+	founder, err := isFounder(v)
 	ownsAnother := slices.ContainsFunc(v.caller.Roles, func(m types.Membership) bool {
 		return m.Role == string(domain.RoleOwner) && m.Merchant != v.merchant.ID()
 	})
@@ -33,7 +33,7 @@ func (v *visit) handOverForm() (*handOverForm, error) {
 
 // isFounder reports whether the administrator owns the page's merchant, or did until they invited a
 // successor or changed the owner.
-func (v *visit) isFounder() (bool, error) {
+func isFounder(v *visit) (bool, error) {
 	if v.caller.User == "" || v.ownerRole(v.merchant.ID()).Role != "" {
 		return v.caller.User != "", nil
 	}
@@ -50,7 +50,7 @@ func (v *visit) isFounder() (bool, error) {
 
 // handOver changes a merchant's owner, and shows the link with which the new one logs in. Both steps can
 // be repeated, so a form that failed halfway can be sent again.
-func (v *visit) handOver(id string) (any, error) {
+func handOver(v *visit, id string) (any, error) {
 	shop := cmp.Or(v.administrator, v.api).Merchant(id)
 	about, err := shop.Get(v.Context())
 	if err != nil {
@@ -64,7 +64,7 @@ func (v *visit) handOver(id string) (any, error) {
 			scope = types.HandOverLedger
 		}
 	}
-	c, err := v.describeHandOver(shop, scope)
+	c, err := describeHandOver(v, shop, scope)
 	if err != nil {
 		return nil, err
 	}
@@ -72,14 +72,14 @@ func (v *visit) handOver(id string) (any, error) {
 		return nil, err
 	}
 	if v.administrator != nil { // a founder's browser cannot leave the owner's role once it has ended
-		if err := v.useRole(types.Membership{Role: string(domain.RolePlatform)}); err != nil {
+		if err := useRole(v, types.Membership{Role: string(domain.RolePlatform)}); err != nil {
 			return nil, err
 		}
 	}
 	if _, err := shop.ChangeOwner(v.Context(), types.Operator{ID: v.text("id"), Phone: v.text("phone")}, v.key("")); err != nil {
 		return nil, err
 	}
-	if err := v.actAsAdministrator(); err != nil {
+	if err := actAsAdministrator(v); err != nil {
 		return nil, err
 	}
 	if scope == "" {
@@ -89,11 +89,11 @@ func (v *visit) handOver(id string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return v.showLink(link, shopsPath+escape(id))
+	return showLink(v, link, shopsPath+escape(id))
 }
 
 // actAsAdministrator takes a founder's visit out of the owner's role, which has ended.
-func (v *visit) actAsAdministrator() error {
+func actAsAdministrator(v *visit) error {
 	if v.administrator == nil {
 		return nil
 	}
@@ -107,12 +107,12 @@ func (v *visit) actAsAdministrator() error {
 }
 
 // describeHandOver says what ends, what becomes of the administrator's role, and what remains.
-func (v *visit) describeHandOver(shop client.Merchant, scope string) (confirmation, error) {
+func describeHandOver(v *visit, shop client.Merchant, scope string) (confirmation, error) {
 	c := confirmation{Action: "change_owner", Danger: true, Everywhere: true, Facts: []keyValue{
 		v.fact("merchant", v.shopName()), v.entered("hand_over.id", "id"), v.entered("hand_over.phone", "phone"),
 	}}
 	owner := types.Membership{Role: string(domain.RoleOwner), Merchant: shop.ID(), Account: v.about.Owner}
-	c.Remaining = remaining.AfterHandOver(shop.ID(), remaining.AfterOwnerChange(v.remainingOf(owner)))
+	c.Remaining = remaining.AfterHandOver(shop.ID(), remaining.AfterOwnerChange(remainingOf(v, owner)))
 	if scope == "" {
 		return c, nil
 	}
@@ -128,16 +128,16 @@ func (v *visit) describeHandOver(shop client.Merchant, scope string) (confirmati
 	effects := []string{v.say("hand_over.ends")}
 	if i := slices.IndexFunc(v.caller.Roles, administers); scope == types.HandOverLedger && i >= 0 {
 		effects = append(effects, v.say("hand_over.leaves"))
-		c.Remaining = remaining.AfterLedgerHandOver(shop.ID(), c.Remaining, v.remainingOf(v.caller.Roles[i]))
+		c.Remaining = remaining.AfterLedgerHandOver(shop.ID(), c.Remaining, remainingOf(v, v.caller.Roles[i]))
 	} else {
-		founder, err := v.isFounder()
+		founder, err := isFounder(v)
 		if err != nil {
 			return c, err
 		}
 		if founder {
 			effects = append(effects, v.say("hand_over.stays"))
 		}
-		warning, err := v.ownershipWarning(false)
+		warning, err := ownershipWarning(v, false)
 		if err != nil {
 			return c, err
 		}

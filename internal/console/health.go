@@ -18,8 +18,8 @@ var healthHandler = handler{
 		results := &healthView{}
 		var err error
 		if v.action() != "void_tests" {
-			err = v.testProvider(results)
-		} else if err = v.voidTests(); err == nil {
+			err = testProvider(v, results)
+		} else if err = voidTests(v); err == nil {
 			return v.goTo(Root + "/platform/health")
 		}
 		view, failed := showHealth(v, results)
@@ -28,7 +28,7 @@ var healthHandler = handler{
 }
 
 // testProvider runs the test of the pressed button, and puts its result into the view.
-func (v *visit) testProvider(view *healthView) error {
+func testProvider(v *visit, view *healthView) error {
 	if v.action() == "check_funds" { // the page shows the stored result
 		_, err := v.api.CheckFunds(v.Context(), types.FundsCheck{})
 		return err
@@ -39,7 +39,7 @@ func (v *visit) testProvider(view *healthView) error {
 		return err
 	}
 	if v.action() == "confirm_sms" {
-		return v.confirmTestSMS()
+		return confirmTestSMS(v)
 	}
 	tested, err := v.api.TestSMS(v.Context(), strings.TrimSpace(v.PostFormValue("phone")))
 	if err == nil {

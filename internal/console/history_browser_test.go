@@ -34,7 +34,7 @@ func (b *tab) move(button string) {
 const backButton, forwardButton, reloadButton = `history.back()`, `history.forward()`, `location.reload()`
 
 // wander goes back so many pages and forward again, reloads, and then wants an element on the page.
-func (b *tab) wander(pages int, selector string) {
+func wander(b *tab, pages int, selector string) {
 	b.t.Helper()
 	for _, button := range slices.Concat(slices.Repeat([]string{backButton}, pages), slices.Repeat([]string{forwardButton}, pages), []string{reloadButton}) {
 		b.move(button)
@@ -71,7 +71,7 @@ func TestBackForwardAndReloadPayOnce(t *testing.T) {
 				amy.open(Root + "/pay")
 				amy.enter("order", order)
 				amy.follow(`#find-order button`)
-				amy.wander(1, `form.payout`)
+				wander(amy.tab, 1, `form.payout`)
 				amy.enter("amount", amount)
 				amy.tap(`[name=reason][value=shipping]`)
 				if c.typed {
@@ -81,7 +81,7 @@ func TestBackForwardAndReloadPayOnce(t *testing.T) {
 			}
 
 			request("7001", "8")
-			amy.wander(2, `[name=code]`)
+			wander(amy.tab, 2, `[name=code]`)
 			if c.typed {
 				amy.sees(inFours(firstCard))
 			}
@@ -90,20 +90,20 @@ func TestBackForwardAndReloadPayOnce(t *testing.T) {
 			s.must(nil, err)
 			amy.fill("code", "0"+code)
 			amy.press(`button[value=confirm]`)
-			amy.wander(2, `[role=alert]`)
+			wander(amy.tab, 2, `[role=alert]`)
 			amy.enter("code", code) // it covers the next payout
 			amy.follow(`button[value=confirm]`)
-			amy.wander(4, `#payment .done`)
+			wander(amy.tab, 4, `#payment .done`)
 			amy.took("paying with a code", c.taps, c.taps-1)
 
 			request("7002", "9")
-			amy.wander(2, `button.main[name=confirmation]`)
+			wander(amy.tab, 2, `button.main[name=confirmation]`)
 			amy.press(`button[name=confirmation][value=back]`)
-			amy.wander(2, `[name=amount][value="9"]`)
+			wander(amy.tab, 2, `[name=amount][value="9"]`)
 			amy.press(`button[value=ask]`)
-			amy.wander(3, `button.main[name=confirmation]`)
+			wander(amy.tab, 3, `button.main[name=confirmation]`)
 			amy.follow(`button.main[name=confirmation]`)
-			amy.wander(5, `#payment .done`)
+			wander(amy.tab, 5, `#payment .done`)
 			amy.took("paying with the confirmation", c.taps, c.taps-2)
 			second := amy.payoutNo()
 
@@ -116,7 +116,7 @@ func TestBackForwardAndReloadPayOnce(t *testing.T) {
 				amy.choose(`[name=account][value^="` + samePrefix + `"]`)
 			}
 			amy.press(`button[value=ask]`)
-			amy.wander(1, `#unpaid`)
+			wander(amy.tab, 1, `#unpaid`)
 
 			var book []string
 			for entry, err := range s.Bank.Entries(t.Context()) {
@@ -146,9 +146,9 @@ func TestBackFromALargeBatch(t *testing.T) {
 	b.open(Root + "/several")
 	b.run(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`document.querySelector('[name=table]').value = %q, void 0`, longBatch())))
 	b.press(`button[value=judge]`)
-	b.wander(1, `button[value=ask]`)
+	wander(b, 1, `button[value=ask]`)
 	b.press(`button[value=ask]`)
-	b.wander(2, `[name=code]`)
+	wander(b, 2, `[name=code]`)
 	if n := s.countPayouts("o1"); n != 1 {
 		t.Errorf("the batch made %d payouts", n)
 	}
@@ -171,12 +171,12 @@ func TestBackFromAPayoutWithAPhoto(t *testing.T) {
 		input.files = chosen.files, input.form.noValidate = true;
 	}`, base64.StdEncoding.EncodeToString(largePhoto()))))
 	b.press(`button[value=ask]`)
-	b.wander(1, `[name=kept_photo]`)
+	wander(b, 1, `[name=kept_photo]`)
 	b.fill("amount", "8")
 	b.press(`button[value=ask]`)
-	b.wander(2, `button.main[name=confirmation]`)
+	wander(b, 2, `button.main[name=confirmation]`)
 	b.press(`button.main[name=confirmation]`)
-	b.wander(3, `[data-kind=upload]`)
+	wander(b, 3, `[data-kind=upload]`)
 	if n := s.countPayouts("o1"); n != 1 {
 		t.Errorf("the order has %d payouts", n)
 	}

@@ -68,7 +68,7 @@ func showHome(v *visit) (any, error) {
 	if !view.Allowed {
 		return view, nil
 	}
-	view.Attention = v.conditionsOnHome()
+	view.Attention = conditionsOnHome(v)
 	scope, everywhere := v.merchant, v.merchant.ID() == ""
 	var err error
 	profile := v.about.Profile
@@ -80,7 +80,7 @@ func showHome(v *visit) (any, error) {
 			err = view.addTasksOfAll(v)
 		}
 	} else {
-		view.Available, view.Sample = &v.about.Available, v.isSampleShop()
+		view.Available, view.Sample = &v.about.Available, isSampleShop(v)
 		view.addStopped(v)
 		err = view.addTasks(v)
 		if err == nil {
@@ -98,7 +98,7 @@ func showHome(v *visit) (any, error) {
 		err = view.addFigures(v, scope, profile)
 	}
 	if err == nil && !everywhere && v.open(&reportPage) {
-		view.Latest, err = v.latestMonth(v.c.now().In(v.zone).Format("2006-01"))
+		view.Latest, err = latestMonth(v, v.c.now().In(v.zone).Format("2006-01"))
 	}
 	if err == nil {
 		err = view.addPast(v)
@@ -111,13 +111,13 @@ func showHome(v *visit) (any, error) {
 
 // addStopped replaces the Pay button with a notice while the service is suspended or closed.
 func (h *homeView) addStopped(v *visit) {
-	h.Stopped = v.whyStopped()
+	h.Stopped = whyStopped(v)
 	if h.Stopped != "" {
 		h.Pay, h.Service = false, v.open(&servicePage)
 	}
 }
 
-func (v *visit) whyStopped() string {
+func whyStopped(v *visit) string {
 	switch service := v.about.Service; {
 	case service.SuspendedByPlatform:
 		return v.say("home.suspended.platform")
@@ -172,7 +172,7 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	reserved := tallies(open.Totals, openStates())
 	var currencies []string
 	for _, g := range days.Groups {
-		if g.Accepted.Count > 0 || sumGroups(g).booked() { // a refused request may name any currency
+		if g.Accepted.Count > 0 || asBooked(sumGroups(g).bookedSum) { // a refused request may name any currency
 			currencies = withThe(g.Accepted.Sum.Currency, currencies...)
 		}
 	}
@@ -216,10 +216,10 @@ func (h *homeView) figuresIn(v *visit, currency string, first time.Time, count i
 		Currency: currency, Net: headline{Value: shownIn(day.net, currency), Parts: day.parts(v, currency)}, Payouts: day.payouts,
 		Open: types.Tally{Sum: sumIn(0, currency)}, Refused: headline{Value: showCount(refused)}, Period: headline{Value: shownIn(period.net, currency)},
 	}
-	if !period.booked() {
+	if !asBooked(period) {
 		return f
 	}
-	f.Trend = v.dayChart(first, count, currency, paid, func(i int, day time.Time) string {
+	f.Trend = dayChart(v, first, count, currency, paid, func(i int, day time.Time) string {
 		if (count-1-i)%7 != 0 { // weekly, ending with the last day
 			return ""
 		}
@@ -259,7 +259,7 @@ func (h *homeView) addTasks(v *visit) error {
 		if t.Unpaid {
 			continue
 		}
-		task := v.taskRow(t)
+		task := newTaskRow(v, t)
 		if i := slices.IndexFunc(h.Attention, func(r attentionRow) bool { return r.What == task.What }); i >= 0 {
 			row := &h.Attention[i]
 			row.Href, row.Money, row.Count, row.More = all, nil, row.Count+1, tasks.Total > len(tasks.Tasks)
@@ -270,7 +270,7 @@ func (h *homeView) addTasks(v *visit) error {
 		}
 		h.Attention = append(h.Attention, attentionRow{What: task.What, Href: task.Href, Tone: task.Tone, Money: t.Money, Count: 1})
 	}
-	if due := v.dueMonth(); due != nil {
+	if due := dueMonth(v); due != nil {
 		h.Attention = append(h.Attention, attentionRow{What: due.What, Href: due.Href, Tone: due.Tone, Count: 1})
 	}
 	if err != nil || !v.oneShop() {
@@ -283,7 +283,7 @@ func (h *homeView) addUnassignedBreaks(v *visit) error {
 	if !v.open(&queuesPage) {
 		return nil
 	}
-	unassigned, err := v.unassignedBreaks()
+	unassigned, err := unassignedBreaks(v)
 	if len(unassigned) > 0 {
 		h.Attention = append(h.Attention, attentionRow{What: v.say("todo.break"), Href: Root + financePage.path, Tone: "bad", Count: len(unassigned)})
 	}
@@ -321,7 +321,7 @@ func (h *homeView) addOtherShops(v *visit) error {
 		if shop.role != "" {
 			continue
 		}
-		h.Shops = append(h.Shops, shopBalance{shop.merchant.ID(), shop.shopName(), shop.whyStopped(), shop.about.Available})
+		h.Shops = append(h.Shops, shopBalance{shop.merchant.ID(), shop.shopName(), whyStopped(shop.visit), shop.about.Available})
 		var own homeView
 		if err := own.addTasks(shop.visit); err != nil {
 			return err
@@ -332,7 +332,7 @@ func (h *homeView) addOtherShops(v *visit) error {
 			h.Attention = append(h.Attention, row)
 		}
 	}
-	h.Unread = v.unreadShopNotices()
+	h.Unread = unreadShopNotices(v)
 	return nil
 }
 
@@ -349,13 +349,13 @@ func (h *homeView) addQueues(v *visit) error {
 		if err != nil {
 			return err
 		}
-		task := v.taskRow(types.Task{Kind: kind})
+		task := newTaskRow(v, types.Task{Kind: kind})
 		row := attentionRow{What: task.What, Href: Root + queuesPage.path + "?kind=" + kind, Tone: task.Tone, Count: len(found.Tasks), More: found.Next != ""}
 		if kind == "dispute" {
 			row.Href = Root + casesPath
 		}
 		if kind == "break" {
-			unassigned, err := v.unassignedBreaks()
+			unassigned, err := unassignedBreaks(v)
 			if err != nil {
 				return err
 			}
@@ -369,6 +369,6 @@ func (h *homeView) addQueues(v *visit) error {
 }
 
 // isSampleShop reports whether the merchant is the demo's.
-func (v *visit) isSampleShop() bool {
+func isSampleShop(v *visit) bool {
 	return v.c.o.Demo != nil && v.about.ID != "" && v.c.o.Demo.Sample == v.about.ID
 }

@@ -38,7 +38,7 @@ func (c *door) join(w http.ResponseWriter, r *http.Request) {
 			session, err = api.AcceptInvitation(r.Context(), types.InvitationAccept{Code: code, Name: view.Name, Password: r.PostFormValue("password"), Device: deviceOf(r)})
 		}
 		if err == nil {
-			c.keepSession(w, r, session)
+			keepSession(c.Console, w, r, session)
 			to := Root
 			if link.SetUp {
 				to += "/setup"

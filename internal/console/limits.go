@@ -20,7 +20,7 @@ import (
 var limitsHandler = handler{
 	of: &limitsPage,
 	get: func(v *visit) (any, error) {
-		_, err := v.policy()
+		_, err := adoptedPolicy(v)
 		switch {
 		case client.IsNotFound(err) && v.can("publish-policy"):
 			return redirect(Root + policiesPage.path), nil
@@ -34,7 +34,7 @@ var limitsHandler = handler{
 			return nil, err
 		}
 		labels := func(line keyValue) bool { return line.Key == "reason_labels" } // the lists of reasons show them
-		return &limitsView{v.limitsForm(next).Groups(), slices.DeleteFunc(v.values(next), labels)}, nil
+		return &limitsView{newLimitsForm(v, next).Groups(), slices.DeleteFunc(values(v, next), labels)}, nil
 	},
 }
 
@@ -80,14 +80,14 @@ func (f *limitsForm) Groups() []limitGroup {
 }
 
 // aroundField splits a message at its {field}, so that each language has its own word order.
-func (v *visit) aroundField(name string, pairs ...any) (before, after string) {
+func aroundField(v *visit, name string, pairs ...any) (before, after string) {
 	const marker = "\x00"
 	before, after, _ = strings.Cut(v.say(name, append(pairs, "field", marker)...), marker)
 	return before, after
 }
 
 // exemptionLimits lists when a payout within the SMS exemption needs a code all the same.
-func (v *visit) exemptionLimits(p *domain.Policy) (all []string) {
+func exemptionLimits(v *visit, p *domain.Policy) (all []string) {
 	if p.PayeeNotOnOrder == domain.PayeeRequireApproval {
 		all = append(all, v.say("team.exemption.except.typed"))
 	}
@@ -106,12 +106,12 @@ func (v *visit) exemptionLimits(p *domain.Policy) (all []string) {
 const reviewKey = "payee_review_max"
 
 // currencyOf is the currency of a policy's amounts or, if it has none yet, that of its shops.
-func (v *visit) currencyOf(p *domain.Policy) domain.Currency {
-	return cmp.Or(p.Currency(), v.shopCurrency(v.PathValue("policy")))
+func currencyOf(v *visit, p *domain.Policy) domain.Currency {
+	return cmp.Or(p.Currency(), shopCurrency(v, v.PathValue("policy")))
 }
 
 // shopCurrency prefers a shop that names the policy to the page's shop, and that to any other.
-func (v *visit) shopCurrency(policy string) domain.Currency {
+func shopCurrency(v *visit, policy string) domain.Currency {
 	currency := v.about.Profile.Currency
 	for _, shop := range v.shops {
 		if shop.Policy == policy {
@@ -122,15 +122,15 @@ func (v *visit) shopCurrency(policy string) domain.Currency {
 	return domain.Currency(cmp.Or(currency, "CNY"))
 }
 
-func (v *visit) limitsForm(p *domain.Policy) *limitsForm {
-	return &limitsForm{Form: v.newForm(), Fields: v.limitFields(p), Firm: !policy.KeyNamed("amount_max").Approvable(p)}
+func newLimitsForm(v *visit, p *domain.Policy) *limitsForm {
+	return &limitsForm{Form: v.newForm(), Fields: limitFields(v, p), Firm: !policy.KeyNamed("amount_max").Approvable(p)}
 }
 
-func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
-	sign := signOf(&types.Money{Currency: string(v.currencyOf(p))})
+func limitFields(v *visit, p *domain.Policy) (all []limitField) {
+	sign := signOf(&types.Money{Currency: string(currencyOf(v, p))})
 	for _, k := range policy.MainLimits(p) {
 		field := limitField{Name: k.Name, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
-		field.Before, field.After = v.aroundField("limits."+k.Name, "days", k.Days(p))
+		field.Before, field.After = aroundField(v, "limits."+k.Name, "days", k.Days(p))
 		field.group, field.rare = "refused", k.Console.Rare
 		if k.Console.Ceiling {
 			field.group = "codes"
@@ -161,18 +161,18 @@ func (v *visit) limitFields(p *domain.Policy) (all []limitField) {
 		}
 		all = append(all, field)
 	}
-	return append(all, v.allowanceField(p, sign))
+	return append(all, allowanceField(v, p, sign))
 }
 
 const allowanceKey = "allowance_amount"
 
 // allowanceField differs from the limits: left empty, it allows less.
-func (v *visit) allowanceField(p *domain.Policy, sign string) limitField {
+func allowanceField(v *visit, p *domain.Policy, sign string) limitField {
 	reason := cmp.Or(p.AllowanceReason, domain.ReasonReturnShipping)
 	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.say("limits.off"), group: "refused"}
-	field.Before, field.After = v.aroundField("limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
+	field.Before, field.After = aroundField(v, "limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
 	if p.AllowanceAmount == nil {
-		usual := domain.DefaultPolicy(v.currencyOf(p)).AllowanceAmount
+		usual := domain.DefaultPolicy(currencyOf(v, p)).AllowanceAmount
 		field.Help = v.say("limits.allowance_amount.off", "amount", strings.TrimSuffix(usual.Amount(), ".00"))
 		return field
 	}
@@ -210,8 +210,8 @@ func setLimit(p *domain.Policy, k policy.Key, text string, currency domain.Curre
 }
 
 // setLimits puts the limits that were entered into p. Those that the form lacks stay as they are.
-func (v *visit) setLimits(p *domain.Policy) error {
-	currency := v.currencyOf(p)
+func setLimits(v *visit, p *domain.Policy) error {
+	currency := currencyOf(v, p)
 	for _, k := range append(policy.MainLimits(p), policy.KeyNamed(allowanceKey)) {
 		if !v.PostForm.Has(k.Name) {
 			continue
@@ -233,10 +233,10 @@ func (v *visit) setLimits(p *domain.Policy) error {
 	if p.CustomerCountMax == 0 {
 		p.CustomerCountDays = 0
 	}
-	return v.checkLimits(p)
+	return checkLimits(v, p)
 }
 
-func (v *visit) checkLimits(p *domain.Policy) error {
+func checkLimits(v *visit, p *domain.Policy) error {
 	if p.ApprovalPercent == nil && p.ApprovalFloor != nil {
 		return v.wrongField("approval_floor", "limits.floor.alone")
 	}

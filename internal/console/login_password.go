@@ -28,7 +28,7 @@ func (c *door) logInByPassword(w http.ResponseWriter, r *http.Request) {
 	session, err := api.LogIn(ctx, types.Login{Name: r.PostFormValue("name"), Password: r.PostFormValue("password"), Device: deviceOf(r)})
 	switch code := problemCode(err); {
 	case err == nil:
-		c.keepSession(w, r, session)
+		keepSession(c.Console, w, r, session)
 		http.Redirect(w, r, afterLogin(session, inside(r.PostFormValue("to"))), http.StatusSeeOther)
 	case code == "LOGIN_FAILED", code == "INVALID_REQUEST":
 		c.login(w, r, "failed")
@@ -40,7 +40,7 @@ func (c *door) logInByPassword(w http.ResponseWriter, r *http.Request) {
 }
 
 // keepSession gives the browser a new session, in place of any earlier login.
-func (c *Console) keepSession(w http.ResponseWriter, r *http.Request, session types.SessionToken) {
+func keepSession(c *Console, w http.ResponseWriter, r *http.Request, session types.SessionToken) {
 	dropProvider(w, r)
 	c.keepToken(w, r, session.Token, &session.ExpiresAt)
 }

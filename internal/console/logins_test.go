@@ -97,7 +97,7 @@ func TestAgentJoinsAndLeaves(t *testing.T) {
 	thief.expect(thief.get("/console/account"), "/console/account", english("account.current"))
 	amy.post("/console/logout")
 	amy.expect(amy.post("/console/login", "name", "amy", "password", testPassword, "to", "/console/pay"), "/console/pay", "amy")
-	s.everyNodeSeesSessions(amy)
+	everyNodeSeesSessions(s, amy)
 	thief.expect(thief.get("/console/pay"), "/console/login", english("login.over"))
 
 	boss.confirmed(boss.post("/console/team/amy", "key", "k", "do", "remove"))
@@ -105,7 +105,7 @@ func TestAgentJoinsAndLeaves(t *testing.T) {
 }
 
 // everyNodeSeesSessions makes each node read the sessions, which it otherwise caches for a second.
-func (s *site) everyNodeSeesSessions(b *browser) {
+func everyNodeSeesSessions(s *site, b *browser) {
 	for range s.consoles {
 		b.get("/console/account")
 	}

@@ -14,7 +14,7 @@ import (
 var marksHandler = handler{
 	of: &marksPage, actions: []string{"mark", "unmark"},
 	get:  showMarks,
-	post: func(v *visit) (any, error) { return v.orShow(showMarks)(v.setMark()) },
+	post: func(v *visit) (any, error) { return orShow(v, showMarks)(setMark(v)) },
 }
 
 const marksShown = 50
@@ -45,7 +45,7 @@ func showMarks(v *visit) (any, error) {
 	return view, nil
 }
 
-func (v *visit) setMark() (any, error) {
+func setMark(v *visit) (any, error) {
 	change := types.CustomerMarkChange{Marked: v.action() == "mark"}
 	switch number := pasted.Number(v.text("number")); {
 	case !change.Marked:

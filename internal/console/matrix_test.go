@@ -15,7 +15,7 @@ import (
 )
 
 // open tells whether a page is for a caller of merchant m1, by the API's table alone.
-func (p *page) open(role domain.Role, subject string, bound bool) bool {
+func open(p *page, role domain.Role, subject string, bound bool) bool {
 	return !slices.ContainsFunc(p.needs, func(op string) bool {
 		e := access.Of(op)
 		switch {
@@ -87,7 +87,7 @@ func TestMatrix(t *testing.T) {
 						t.Errorf("%s: another's merchant: %d %s", name, got.status, got.html)
 					}
 					want = http.StatusNotFound
-				case !p.open(role, subject, merchant != ""):
+				case !open(&p, role, subject, merchant != ""):
 					want = http.StatusForbidden
 					if got.status != want || !strings.Contains(got.html, "denied") {
 						t.Errorf("%s: %d, and it is forbidden: %s", name, got.status, got.html)

@@ -58,7 +58,7 @@ func (v *visit) pagesOf(s section) []*page {
 }
 
 // sectionPage is the page whose tab is current. Limits lead an administrator to their policy.
-func (v *visit) sectionPage() *page {
+func sectionPage(v *visit) *page {
 	switch {
 	case v.page.name != "policy":
 		return v.page
@@ -78,7 +78,7 @@ const settingsPath = "/settings"
 var settingsHandler = handler{
 	of: &settingsPage,
 	get: func(v *visit) (any, error) {
-		view := &settingsView{More: slices.DeleteFunc(v.menu(), func(e entry) bool { return !e.UnderMore }), Developer: v.developerEntries()}
+		view := &settingsView{More: slices.DeleteFunc(v.menu(), func(e entry) bool { return !e.UnderMore }), Developer: developerEntries(v)}
 		for _, s := range settingsSections {
 			pages := v.pagesOf(s)
 			if len(pages) == 0 {
@@ -213,7 +213,7 @@ func (s *screenView) TabIsHeading() bool {
 
 // sectionTabs link the pages of a section to each other.
 func (v *visit) sectionTabs() (tabs []choice) {
-	here := v.sectionPage()
+	here := sectionPage(v)
 	for _, s := range slices.Concat(menuSections, settingsSections) {
 		if !s.has(here) {
 			continue

@@ -16,17 +16,17 @@ var merchantHandler = handler{
 	of: &merchantPage, actions: []string{"invite", "profile", "suspend", "reinstate", "owner", "own", "change_owner"},
 	get: func(v *visit) (any, error) { return showMerchant(v) },
 	post: func(v *visit) (any, error) {
-		again := v.orShow(func(v *visit) (any, error) { return showMerchant(v) })
+		again := orShow(v, func(v *visit) (any, error) { return showMerchant(v) })
 		if v.action() == "owner" {
-			return again(v.inviteOwner(v.PathValue("id")))
+			return again(inviteOwner(v, v.PathValue("id")))
 		}
 		if v.action() == "own" {
-			return again(v.ownMerchant(v.PathValue("id")))
+			return again(ownMerchant(v, v.PathValue("id")))
 		}
 		if v.action() == "change_owner" {
-			return again(v.handOver(v.PathValue("id")))
+			return again(handOver(v, v.PathValue("id")))
 		}
-		err := v.actOnMerchant()
+		err := actOnMerchant(v)
 		if err != nil {
 			return again(nil, err)
 		}
@@ -70,7 +70,7 @@ func showMerchant(v *visit) (*merchantView, error) {
 		Merchant: m, Form: v.newForm(), State: strings.TrimPrefix(m.Service.State, "none"), Owes: !isZero(m.Arrears), AgreedAt: v.at(m.Service.AgreedAt),
 		Invites: v.can("invite-merchant") && !m.Invited, InvitesOwner: v.can("invite-member") && v.administrator == nil, Suspends: v.can("suspend-merchant"),
 	}
-	if view.HandOver, err = v.handOverForm(); err != nil {
+	if view.HandOver, err = newHandOverForm(v); err != nil {
 		return nil, err
 	}
 	for _, p := range []*page{&walletPage, &recordsPage, &teamPage, &reportPage, &todoPage, &webhooksPage} {
@@ -86,16 +86,16 @@ func showMerchant(v *visit) (*merchantView, error) {
 		view.MayOwn = !slices.ContainsFunc(members.Members, func(m types.Member) bool { return m.Role == string(domain.RoleOwner) })
 	}
 	if v.can("put-merchant") {
-		if view.Edit, err = v.profileForm(m.Profile); err != nil {
+		if view.Edit, err = newProfileForm(v, m.Profile); err != nil {
 			return nil, err
 		}
 	}
-	view.Rules, err = v.eligibility(v.about.Profile.Policy)
+	view.Rules, err = eligibility(v, v.about.Profile.Policy)
 	return view, err
 }
 
 // ownMerchant makes the administrator the owner of a merchant that was registered without saying so.
-func (v *visit) ownMerchant(id string) (any, error) {
+func ownMerchant(v *visit, id string) (any, error) {
 	if err := v.confirm(confirmation{Action: "own", Facts: []keyValue{v.fact("merchant", id)}}); err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ func (v *visit) ownMerchant(id string) (any, error) {
 
 // eligibility is what a policy says of who may open the service. A merchant may name one that
 // is not published yet.
-func (v *visit) eligibility(name string) (rules []keyValue, err error) {
+func eligibility(v *visit, name string) (rules []keyValue, err error) {
 	published, err := v.api.Policy(v.Context(), name)
 	if err != nil {
 		if client.IsNotFound(err) {
@@ -117,7 +117,7 @@ func (v *visit) eligibility(name string) (rules []keyValue, err error) {
 	}
 	p, err := policyIn(&published)
 	who := policy.Keys()[0].Section // what a policy begins with
-	return slices.DeleteFunc(v.values(&p), func(line keyValue) bool {
+	return slices.DeleteFunc(values(v, &p), func(line keyValue) bool {
 		return !slices.ContainsFunc(policy.Keys(), func(k policy.Key) bool { return k.Name == line.Key && k.Section == who })
 	}), err
 }
@@ -127,7 +127,7 @@ func policyIn(published *types.PolicyVersion) (domain.Policy, error) {
 }
 
 // actOnMerchant does what the pressed button says.
-func (v *visit) actOnMerchant() error {
+func actOnMerchant(v *visit) error {
 	m := v.api.Merchant(v.PathValue("id"))
 	switch v.action() {
 	case "invite":
@@ -155,7 +155,7 @@ func (v *visit) actOnMerchant() error {
 		if err != nil {
 			return err
 		}
-		patch := patchOf(e.form.profileTyped())
+		patch := patchOf(profileTyped(e.form))
 		if *patch.WalletOpen == now.Profile.WalletOpen { // an empty box closes no wallet that was never called open
 			patch.WalletOpen = nil
 		}

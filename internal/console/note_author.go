@@ -8,8 +8,8 @@ import (
 )
 
 // noteAuthor names who wrote a payout's internal note. A replacement takes the note over, whoever requests it.
-func (v *visit) noteAuthor(p *types.Payout) string {
-	author, chain := v.requester(p), domain.Each(p.Chain)
+func noteAuthor(v *visit, p *types.Payout) string {
+	author, chain := requester(v, p), domain.Each(p.Chain)
 	own := slices.IndexFunc(chain, func(member types.ChainPayout) bool { return member.PayoutNo == p.PayoutNo })
 	if p.InternalNote == "" || own < 0 {
 		return author
@@ -19,7 +19,7 @@ func (v *visit) noteAuthor(p *types.Payout) string {
 		if err != nil || earlier.InternalNote != p.InternalNote { // the page can do without the earlier payout
 			break
 		}
-		author = v.requester(&earlier)
+		author = requester(v, &earlier)
 	}
 	return author
 }

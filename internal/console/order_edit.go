@@ -59,9 +59,9 @@ func showOrderEdit(v *visit) (any, error) {
 	view := &orderEditView{
 		Form: v.newForm(), OrderNo: v.FormValue("order"), Sample: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
 		Was:     map[string]string{"total": "", "refunded": "", "state": domain.OrderCompleted, "placed": v.c.now().In(v.zone).Format(time.DateOnly)},
-		Account: v.accountFields(nil), New: v.URL.Query().Get("new"),
+		Account: newAccountFields(v, nil), New: v.URL.Query().Get("new"),
 	}
-	if v.hasCondition("restore_unchecked") { // with today's date, a lost order would pass for a new one
+	if hasCondition(v, "restore_unchecked") { // with today's date, a lost order would pass for a new one
 		view.Was["placed"] = ""
 	}
 	if view.OrderNo != "" {
@@ -70,7 +70,7 @@ func showOrderEdit(v *visit) (any, error) {
 			return nil, err
 		}
 		view.OrderNo = o.OrderNo // the address may have another of its numbers
-		view.Account = v.accountFields(o.PayeeKinds)
+		view.Account = newAccountFields(v, o.PayeeKinds)
 		view.Item, view.Customer, view.Sample = o.Item, o.Customer, cmp.Or(o.Paid, view.Sample)
 		view.Was = map[string]string{"total": view.Sample.Amount, "refunded": o.Refunded.Amount, "state": o.State, "placed": ""}
 		if o.PlacedAt != nil {
@@ -83,7 +83,7 @@ func showOrderEdit(v *visit) (any, error) {
 		states = slices.Insert(states, 0, view.State.Value)
 	}
 	for _, state := range states {
-		label := cmp.Or(v.orderState(state), "–")
+		label := cmp.Or(orderState(v, state), "–")
 		if state == domain.OrderRefundedUnshipped { // or two choices would read "Refunded"
 			label = capital(v.lang, v.label("order_state", state))
 		}
@@ -153,14 +153,14 @@ func (o *orderEditView) update(e *edit) (put types.OrderPut, err error) {
 		put.Merge.Keep = append(put.Merge.Keep, "changed_at")
 	}
 	if changed("total", "total") {
-		if put.Total, err = v.money(v.text("total")); err != nil {
+		if put.Total, err = money(v, v.text("total")); err != nil {
 			return put, err
 		}
 		put.Total.Currency = o.Sample.Currency
 	}
 	refunded := types.Money{Amount: "0"}
 	if text := v.text("refunded"); strings.Trim(text, "0.。") != "" {
-		if refunded, err = v.money(text); err != nil {
+		if refunded, err = money(v, text); err != nil {
 			return put, err
 		}
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
-// split makes o1 a part of W9001, which shares a parcel with another order.
-func (s *site) split() {
+// splitOrder makes o1 a part of W9001, which shares a parcel with another order.
+func splitOrder(s *site) {
 	s.t.Helper()
 	order := func(no, customer string, other, tracking []string) types.OrderPut {
 		facts := types.OrderFacts{Customer: customer, Item: "Goods of " + no, Total: apitest.CNY("80.00"), OtherNumbers: &other, TrackingNumbers: &tracking}
@@ -32,7 +32,7 @@ func TestPayFindsAnyNumber(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	paid := s.pay("o1", "12.00")
-	s.split()
+	splitOrder(s)
 	b := s.upToDate(apitest.Agent)
 	find := func(text string) shown { return b.get(Root + "/pay?find=yes&order=" + url.QueryEscape(text)) }
 	for _, text := range []string{"w9001", "o1", "运单号 sf100"} {
@@ -54,7 +54,7 @@ func TestUnpaidPayoutOfAPartIsReplaced(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	no := s.returned("o1", "12.00", "shipping")
-	s.split()
+	splitOrder(s)
 	s.upToDate(apitest.Agent).get(Root+"/pay?order=W9001").has(t, `value="`+no)
 	s.as(apitest.Agent).get(Root+"/pay?order=o1&from="+no).lacks(t, english("pay.replaces.unrelated", "payout", no))
 	again := s.ask(apitest.Agent, types.PayoutRequest{OrderNo: "W9001", Money: apitest.CNY("12.00"), Reason: "shipping"})
@@ -66,7 +66,7 @@ func TestUnpaidPayoutOfAPartIsReplaced(t *testing.T) {
 func TestPanelFindsAnyNumber(t *testing.T) {
 	t.Parallel()
 	s := newPanelSite(t, deskOrigin)
-	s.split()
+	splitOrder(s.formSite.site)
 	b := s.frame(credentialFor(s.link("SF200")))
 	b.get("/console/pay").hasStatus(t, 200).has(t, `id="which"`, "/pay?order=W9001", "/pay?order=W9002")
 	b.get("/console/pay?order=W9003").hasStatus(t, 403)

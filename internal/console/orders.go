@@ -25,7 +25,7 @@ var ordersHandler = handler{
 			return view, err
 		}
 		for _, o := range page.Orders {
-			view.Rows = append(view.Rows, v.orderRow(o))
+			view.Rows = append(view.Rows, newOrderRow(v, o))
 		}
 		view.Pager = v.newPager(page.Next)
 		view.Head = pageHead(len(view.Rows), view.Pager)
@@ -55,15 +55,15 @@ type orderRow struct {
 	Shop   string // its merchant, in a list of several
 }
 
-func (v *visit) orderRow(o types.StoredOrder) orderRow {
-	row := orderRow{StoredOrder: o, Placed: v.at(o.PlacedAt), Status: v.orderState(o.State), Pay: v.caller.Merchant != "" && v.can("request-payout")}
-	row.Closed = row.Pay && v.stateDenied(o.State)
+func newOrderRow(v *visit, o types.StoredOrder) orderRow {
+	row := orderRow{StoredOrder: o, Placed: v.at(o.PlacedAt), Status: orderState(v, o.State), Pay: v.caller.Merchant != "" && v.can("request-payout")}
+	row.Closed = row.Pay && stateDenied(v, o.State)
 	return row
 }
 
 // stateDenied reports whether the policy pays nothing for an order in a state. A state that only
 // the policy's own words explain is left to the request.
-func (v *visit) stateDenied(state string) bool {
+func stateDenied(v *visit, state string) bool {
 	if state == domain.OrderUnreadable || state == domain.OrderOutdated {
 		return true
 	}
@@ -84,7 +84,7 @@ func (v *visit) stateDenied(state string) bool {
 }
 
 // orderState translates a state that the ledger knows, and leaves any other as the source wrote it.
-func (v *visit) orderState(state string) string {
+func orderState(v *visit, state string) string {
 	if code := domain.OrderState(state); hasText("label.order_state." + code) {
 		return capital(v.lang, v.label("order_state", code))
 	}
@@ -99,9 +99,9 @@ var orderHandler = handler{
 		if err != nil {
 			return nil, err
 		}
-		view := &orderView{Order: o, Status: v.orderState(cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage), Edit: v.can("put-orders")}
-		view.Changes, view.Pay = v.open(&orderChangesPage), view.Pay && !v.stateDenied(cmp.Or(o.StateRead, o.State))
-		view.Elsewhere, view.MayRecord = v.elsewhereRows(o.PaidElsewhere), v.open(&paidElsewherePage)
+		view := &orderView{Order: o, Status: orderState(v, cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage), Edit: v.can("put-orders")}
+		view.Changes, view.Pay = v.open(&orderChangesPage), view.Pay && !stateDenied(v, cmp.Or(o.StateRead, o.State))
+		view.Elsewhere, view.MayRecord = elsewhereRows(v, o.PaidElsewhere), v.open(&paidElsewherePage)
 		view.Form, view.MayWithdraw = v.newForm(), view.MayRecord && v.can("withdraw-paid-elsewhere")
 		unlisted := minorOf(types.Sum(o.Refunded))
 		for _, r := range o.Refunds {
@@ -115,7 +115,7 @@ var orderHandler = handler{
 		filter := client.PayoutFilter{OrderNo: o.OrderNo}
 		payouts, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown, Cursor: v.URL.Query().Get(cursorParameter)})
 		if err == nil && payouts.Next == "" {
-			payouts.Payouts, err = v.withPayoutsOfParts(payouts.Payouts, &o, client.PayoutFilter{})
+			payouts.Payouts, err = withPayoutsOfParts(v, payouts.Payouts, &o, client.PayoutFilter{})
 		}
 		for _, p := range payouts.Payouts {
 			view.Payouts = append(view.Payouts, orderPayout{p, v.at(p.RequestedAt)})
@@ -126,7 +126,7 @@ var orderHandler = handler{
 }
 
 // withPayoutsOfParts appends the payouts that were requested under an order's other numbers.
-func (v *visit) withPayoutsOfParts(all []types.Payout, o *types.Order, filter client.PayoutFilter) ([]types.Payout, error) {
+func withPayoutsOfParts(v *visit, all []types.Payout, o *types.Order, filter client.PayoutFilter) ([]types.Payout, error) {
 	for _, filter.OrderNo = range o.Parts {
 		page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown})
 		if err != nil {

@@ -26,7 +26,7 @@ func (o *ordersView) readPeriod(v *visit) error {
 		q := url.Values{"from": {p.From()}, "to": {p.To()}}
 		o.Periods = append(o.Periods, choice{v.say(preset.name), v.URL.Path + "?" + q.Encode(), o.From == p.From() && o.To == p.To()})
 	}
-	return v.checkDays(o.From, o.To)
+	return checkDays(v, o.From, o.To)
 }
 
 // addSales adds the total of the chosen days, which is the report's.

@@ -24,7 +24,7 @@ type orderElsewhere struct {
 
 // ordersElsewhere searches the person's other shops, each in the role that they have there. to returns
 // the address of an order. A shop that cannot be searched is left out.
-func (v *visit) ordersElsewhere(text, action string, to func(orderNo string) string) (all []orderElsewhere) {
+func ordersElsewhere(v *visit, text, action string, to func(orderNo string) string) (all []orderElsewhere) {
 	session := roleAccess{api: v.api, caller: v.caller}
 	searched := []string{v.merchant.ID()}
 	for _, role := range v.caller.Roles {
@@ -33,7 +33,7 @@ func (v *visit) ordersElsewhere(text, action string, to func(orderNo string) str
 			continue
 		}
 		searched = append(searched, role.Merchant)
-		orders, err := v.searchAs(session, role, text)
+		orders, err := searchAs(v, session, role, text)
 		if err != nil {
 			v.c.o.Log.InfoContext(v.Context(), "console: cannot search another shop", "merchant", role.Merchant, "error", err)
 		}
@@ -48,7 +48,7 @@ func (v *visit) ordersElsewhere(text, action string, to func(orderNo string) str
 	return all
 }
 
-func (v *visit) searchAs(session roleAccess, role types.Membership, text string) (all []orderElsewhere, err error) {
+func searchAs(v *visit, session roleAccess, role types.Membership, text string) (all []orderElsewhere, err error) {
 	as, err := v.inRole(session, role)
 	if err != nil || !slices.Contains(as.caller.Operations, "search-orders") {
 		return nil, err
@@ -66,7 +66,7 @@ func (v *visit) searchAs(session roleAccess, role types.Membership, text string)
 	there.api, there.caller = as.api, as.caller
 	there.turnTo(about)
 	for _, o := range found.Orders {
-		row := there.orderRow(o)
+		row := newOrderRow(&there, o)
 		row.Shop = cmp.Or(about.Profile.Name, about.ID)
 		all = append(all, orderElsewhere{orderRow: row})
 	}
@@ -78,7 +78,7 @@ func (p *payView) findElsewhere(v *visit) {
 	if p.InPanel {
 		return
 	}
-	p.Elsewhere = v.ordersElsewhere(p.OrderNo, "elsewhere.pay", func(no string) string {
+	p.Elsewhere = ordersElsewhere(v, p.OrderNo, "elsewhere.pay", func(no string) string {
 		query := url.Values{"order": {no}, "entry": {p.Entry}}
 		if p.External != "" {
 			query.Set("external", p.External)
@@ -108,7 +108,7 @@ func (v *visit) runsOwnShops() bool {
 }
 
 // ownShopsUnder names the shops that a policy's limits hold for, if the person owns several and all.
-func (v *visit) ownShopsUnder(policy string) (names string, err error) {
+func ownShopsUnder(v *visit, policy string) (names string, err error) {
 	if !v.ownsEveryShop() {
 		return "", nil
 	}
@@ -154,7 +154,7 @@ func (v *visit) ownerRole(merchant string) types.Membership {
 }
 
 // soleOwner returns the administrator who owns every merchant; "" if nobody does, or the person may not know.
-func (v *visit) soleOwner() (string, error) {
+func soleOwner(v *visit) (string, error) {
 	if !v.can("list-all-members") {
 		return "", nil
 	}
@@ -163,8 +163,8 @@ func (v *visit) soleOwner() (string, error) {
 }
 
 // ownershipWarning says what changes if a merchant goes to the person, or else to another owner.
-func (v *visit) ownershipWarning(own bool) (string, error) {
-	sole, err := v.soleOwner()
+func ownershipWarning(v *visit, own bool) (string, error) {
+	sole, err := soleOwner(v)
 	switch {
 	case err != nil || sole == "":
 		return "", err
@@ -175,13 +175,13 @@ func (v *visit) ownershipWarning(own bool) (string, error) {
 }
 
 // confirmNewOwner asks before an invitation that would end one person's ownership of every merchant.
-func (v *visit) confirmNewOwner(m types.Membership) error {
+func confirmNewOwner(v *visit, m types.Membership) error {
 	if m.Role != string(domain.RoleOwner) {
 		return nil
 	}
-	warning, err := v.ownershipWarning(false)
+	warning, err := ownershipWarning(v, false)
 	if err != nil || warning == "" {
 		return err
 	}
-	return v.confirm(confirmation{Action: "hand_over", Facts: v.factsOf(m), Warning: warning, Everywhere: true})
+	return v.confirm(confirmation{Action: "hand_over", Facts: factsOf(v, m), Warning: warning, Everywhere: true})
 }

@@ -15,7 +15,7 @@ import (
 func TestTabOfAnotherShopLeadsBack(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
-	no := s.addWaitingShop()
+	no := addWaitingShop(s)
 	amy := s.logIn("amy")
 	amy.post(Root+rolesPath, "do", "switch", "as", "agent/m2")
 	form := amy.get(Root + "/pay?order=7001")
@@ -42,7 +42,7 @@ func TestTabOfAnotherShopLeadsBack(t *testing.T) {
 func TestRemovalNamesTheOtherShops(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
-	s.addOwnShop("m2")
+	addOwnShop(s, "m2")
 	s.wang.pressOn(s.wang.get(Root+"/team/amy?merchant=m1"), "remove").has(t, english("confirm.remove.elsewhere", "shop", "Shop m2"))
 }
 
@@ -51,19 +51,19 @@ func TestAccountDisputedInAnotherShopIsNotOffered(t *testing.T) {
 	s := newTypingShop(t)
 	paid := s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
 	s.addOrderIn("taobao", "next", "lily")
-	s.addOwnShop("m2")
-	s.addShop("m3")
+	addOwnShop(s, "m2")
+	addShop(s, "m3")
 	form := func() shown { return s.amy.get(Root + "/pay?order=next") } // she works for m1 alone
 
-	s.disputeCardIn("m3", "lily", "6200000000000013") // another owner's
-	s.disputeCardIn("m2", "noah", "6200000000000013")
+	disputeCardIn(s, "m3", "lily", "6200000000000013") // another owner's
+	disputeCardIn(s, "m2", "noah", "6200000000000013")
 	form().has(t, samePrefix+paid)
-	s.disputeCardIn("m2", "lily", "6200000000000013")
+	disputeCardIn(s, "m2", "lily", "6200000000000013")
 	form().lacks(t, samePrefix+paid)
 }
 
 // disputeCardIn has a shop pay a customer at a card, and opens a case that calls the card somebody else's.
-func (s *clearingSite) disputeCardIn(merchant, customer, card string) {
+func disputeCardIn(s *clearingSite, merchant, customer, card string) {
 	s.t.Helper()
 	ctx, shop := s.t.Context(), s.As(apitest.Platform).Merchant(merchant)
 	do := func(role domain.Role, key string, c domain.Command) {

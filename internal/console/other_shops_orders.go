@@ -12,7 +12,7 @@ import (
 // also use the same numbers, so these are warnings. A shop that cannot be read gives none.
 
 // shopWithOrders names another shop of the person that has an order of a preview, or returns "".
-func (v *visit) shopWithOrders(preview [][]string) string {
+func shopWithOrders(v *visit, preview [][]string) string {
 	for _, shop := range v.otherShops() {
 		for _, row := range preview {
 			found, err := shop.merchant.SearchOrders(v.Context(), row[0], client.Page{Limit: 1})
@@ -26,7 +26,7 @@ func (v *visit) shopWithOrders(preview [][]string) string {
 }
 
 // shopThatPaid names another shop of the person that has a paid or open payout on an order, or returns "".
-func (v *visit) shopThatPaid(orderNo string) string {
+func shopThatPaid(v *visit, orderNo string) string {
 	filter := client.PayoutFilter{OrderNo: orderNo, Statuses: slices.Concat(openStates(), []string{string(domain.Paid)})}
 	for _, shop := range v.otherShops() {
 		found, err := shop.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: 1})

@@ -16,7 +16,7 @@ import (
 )
 
 // addShop registers a merchant whose owner has no login.
-func (s *clearingSite) addShop(id string) client.Merchant {
+func addShop(s *clearingSite, id string) client.Merchant {
 	m := s.As(apitest.Platform).Merchant(id)
 	s.must(m.Put(s.t.Context(), types.MerchantPut{
 		Profile: types.MerchantProfile{Name: "Shop " + id, Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "UTC", Currency: "CNY", Policy: "standard"},
@@ -25,8 +25,8 @@ func (s *clearingSite) addShop(id string) client.Merchant {
 	return m
 }
 
-func (s *clearingSite) addOwnShop(id string) client.Merchant {
-	m := s.addShop(id)
+func addOwnShop(s *clearingSite, id string) client.Merchant {
+	m := addShop(s, id)
 	s.wang.expect(s.wang.get("/console/platform/merchants/"+id), "/console/platform/merchants/", `value="own"`)
 	s.wang.confirmed(s.wang.post("/console/platform/merchants/"+id, "key", client.NewKey(), "do", "own"))
 	return m
@@ -57,11 +57,11 @@ func TestRightsFollowTheOwnerOfAllShops(t *testing.T) {
 			t.Errorf("%s, the accountant sees the other shop: %t", when, !sole)
 		}
 	}
-	s.addOwnShop("m2")
+	addOwnShop(s, "m2")
 	check("with two shops of their own", ask(), true)
 
 	requested := ask()
-	s.addShop("m3")
+	addShop(s, "m3")
 	check("after a shop without a login", requested, false)
 	s.wang.confirmed(s.wang.post("/console/platform/merchants/m3", "key", client.NewKey(), "do", "own"))
 	check("after taking that shop", ask(), true)
@@ -77,7 +77,7 @@ func TestOrderIsFoundInAnyShopOfThePerson(t *testing.T) {
 	t.Parallel()
 	s, ctx := newClearingSite(t), t.Context()
 	for _, id := range []string{"m2", "m3"} {
-		s.must(s.addOwnShop(id).PutOrders(ctx, []types.OrderPut{{OrderNo: id + "-7001", OrderFacts: types.OrderFacts{Total: apitest.CNY("80.00")}}}))
+		s.must(addOwnShop(s, id).PutOrders(ctx, []types.OrderPut{{OrderNo: id + "-7001", OrderFacts: types.OrderFacts{Total: apitest.CNY("80.00")}}}))
 	}
 	s.wang.post("/console/team?merchant=m2", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000", "pays", "yes", "daily", "100")
 	link, err := s.As(apitest.Platform).Merchant("m2").InviteMember(ctx, types.MemberInvite{Role: "agent", Account: "amy"})
@@ -101,10 +101,10 @@ func TestHomeOfAllShopsHasTheOwnersReviews(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
 	s.enterCode(s.amy, s.ask(s.amy, "6.00", "payee_kind", "alipay", "payee", "13812340001", "payee_name", "Li Lei"))
-	s.addOwnShop("m2")
+	addOwnShop(s, "m2")
 	const review = `href="/console/todo?merchant=m1#review"`
 	s.wang.get(Root+"/home?merchant=").has(t, review, english("todo.review"))
-	s.addShop("m3")
+	addShop(s, "m3")
 	s.wang.get(Root+"/home?merchant=").lacks(t, review)
 }
 
@@ -116,16 +116,16 @@ func TestReportOfAllShopsNamesAnAddedReason(t *testing.T) {
 	code := reasons[len(reasons)-1]
 	s.must(nil, s.Orders(t.Context(), "crushed"))
 	s.enterCode(s.amy, s.amy.act(Root+"/pay", "ask", "order", "crushed", "amount", "6", "reason", code))
-	s.addOwnShop("m2")
+	addOwnShop(s, "m2")
 	for _, page := range []string{"/report", "/records"} {
 		s.wang.get(Root+page+"?currency=CNY").has(t, ">Crushed parcel<")
 	}
 }
 
 // addWaitingShop gives wang a second shop, where amy's request awaits approval.
-func (s *clearingSite) addWaitingShop() (payoutNo string) {
+func addWaitingShop(s *clearingSite) (payoutNo string) {
 	ctx := s.t.Context()
-	shop := s.addOwnShop("m2")
+	shop := addOwnShop(s, "m2")
 	s.must(shop.PutOrders(ctx, []types.OrderPut{{OrderNo: "7001", OrderFacts: types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00")}}}))
 	s.wang.confirmed(s.wang.post("/console/wallet", "merchant", "m2", "key", client.NewKey(), "do", "credit", "amount", "500", "reference", "r1"))
 	s.wang.post("/console/team", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000", "pays", "yes", "per_payout", "20")
@@ -149,7 +149,7 @@ func TestToDoCoversAllOwnShops(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
 	s.enterCode(s.amy, s.ask(s.amy, "150.00"))
-	elsewhere := s.addWaitingShop()
+	elsewhere := addWaitingShop(s)
 
 	home := s.wang.get(Root + "/home?merchant=")
 	home.has(t, `<b class="count">2</b>`, english("home.all.own"))
@@ -185,21 +185,21 @@ func TestOwnerSavesLimitsWithoutAPlatform(t *testing.T) {
 	}
 	s.wang.get(Root+"/platform").lacks(t, ">standard</td>")
 	s.wang.get(Root+"/upload/orders").lacks(t, `value="allow"`)
-	s.addShop("m2")
+	addShop(s, "m2")
 	s.wang.get(standardPolicy).lacks(t, `id="advanced"`)
 }
 
 func TestAuthenticatorProtectsEveryShopOfALogin(t *testing.T) {
 	t.Parallel()
 	s, ctx := newClearingSite(t), t.Context()
-	no := s.addWaitingShop()
-	code := s.enrolFactor(s.owner())
+	no := addWaitingShop(s)
+	code := enrolFactor(s, s.owner())
 	for _, shop := range []string{"", "m2"} {
 		s.wang.get(Root+"/account?merchant="+shop).has(t, english("account.factor.replace"))
 	}
 	s.wang.post(Root+"/account", "merchant", "m2", "do", "enrol", ownerPasswordField, testPassword).hasStatus(t, http.StatusConflict)
 
-	s.proveFactor(t, s.wang.pressOn(s.wang.get(todoAddress+"?merchant=m1"), "approve"), code)
+	proveFactor(s, t, s.wang.pressOn(s.wang.get(todoAddress+"?merchant=m1"), "approve"), code)
 	poll.Until(t, "the other shop's payout is paid", func() bool {
 		p, err := s.As(apitest.Platform).Merchant("m2").Payout(ctx, no)
 		return err == nil && p.Status == "PAID"
@@ -209,7 +209,7 @@ func TestAuthenticatorProtectsEveryShopOfALogin(t *testing.T) {
 func TestHomeAndLimitsNameBothShops(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
-	s.addWaitingShop()
+	addWaitingShop(s)
 	s.wang.pressOn(s.wang.get(Root+"/service?merchant=m2"), "suspend")
 	s.wang.get(Root+"/home?merchant=").has(t, "¥470.00", "Shop m2: "+english("home.suspended"))
 	limits := s.wang.get(Root + "/limits?merchant=")
@@ -231,7 +231,7 @@ func TestUnreadableShopIsNamed(t *testing.T) {
 			api.ServeHTTP(w, r)
 		})
 	}
-	s.addOwnShop("m2")
+	addOwnShop(s, "m2")
 	notice := english("todo.unread", "shop", "Shop m2")
 	s.wang.get(todoAddress+"?merchant=m1").lacks(t, notice)
 	down.Store(true)
@@ -242,7 +242,7 @@ func TestUnreadableShopIsNamed(t *testing.T) {
 func TestExportInTheWrongShopIsNoticed(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
-	s.addWaitingShop() // with a payout on 7001
+	addWaitingShop(s) // with a payout on 7001
 	for order, want := range map[string]bool{"7001": true, "7002": false} {
 		preview := s.wang.upload("/upload/orders", "orders.csv", []byte("order_no,total,customer\n"+order+",300.00,lily\n"))
 		s.wang.pressOn(preview, "import").has(t, `id="uploaded"`)
@@ -258,7 +258,7 @@ func TestOwnerRepliesAsHerShop(t *testing.T) {
 	t.Parallel()
 	s := newClearingSite(t)
 	no := payoutAt(s.ask(s.amy, "6.00"))
-	s.addOwnShop("m2")
+	addOwnShop(s, "m2")
 	ctx, id := t.Context(), domain.DisputeID(no, 1)
 	s.must(s.owner().Cancel(ctx, no, "a typo"))
 	s.must(s.platform().Contest(ctx, no, types.DisputeOpen{Kind: domain.DisputeOther, Side: domain.SideCustomer, Why: "too slow"}))

@@ -28,7 +28,7 @@ func (*pageBuffer) WriteHeader(int) {}
 func (b *pageBuffer) Write(p []byte) (int, error) { return b.body.Write(p) }
 
 // halves renders the page, and splits it behind progressList.
-func (v *visit) halves(view any) (top, rest string) {
+func halves(v *visit, view any) (top, rest string) {
 	page, buffer := *v, &pageBuffer{ResponseWriter: v.w}
 	page.w = buffer
 	page.show(http.StatusOK, v.page.name, view, nil)
@@ -36,9 +36,9 @@ func (v *visit) halves(view any) (top, rest string) {
 	return top + progressList, rest
 }
 
-func (v *visit) startStream(view any) *pageStream {
+func startStream(v *visit, view any) *pageStream {
 	s := &pageStream{v}
-	top, _ := v.halves(view)
+	top, _ := halves(v, view)
 	v.w.Header().Set("X-Accel-Buffering", "no") // nginx would hold the page back until its end
 	s.send(top)
 	return s
@@ -50,12 +50,12 @@ func (s *pageStream) progress(done, of int) {
 }
 
 func (s *pageStream) finish(view any) {
-	_, rest := s.v.halves(view)
+	_, rest := halves(s.v, view)
 	s.send("<span></span>" + rest) // hides the last bar
 }
 
 // send ignores errors: a browser that is gone cancels the request, and that stops the work.
 func (s *pageStream) send(html string) {
-	_, _ = io.WriteString(s.v.longResponse(), html)
+	_, _ = io.WriteString(longResponse(s.v), html)
 	_ = http.NewResponseController(s.v.w).Flush()
 }

@@ -19,10 +19,10 @@ var paidElsewhereHandler = handler{
 		if v.FormValue("order") == "" {
 			return redirect(Root + "/orders"), nil
 		}
-		return v.paidElsewhereView()
+		return newPaidElsewhereView(v)
 	},
 	post: func(v *visit) (any, error) {
-		view, err := v.paidElsewhereView()
+		view, err := newPaidElsewhereView(v)
 		if err != nil {
 			return nil, err
 		}
@@ -52,7 +52,7 @@ type paidElsewhereView struct {
 // elsewhereRow is a record of what was paid elsewhere.
 type elsewhereRow struct{ Number, Facts string }
 
-func (v *visit) elsewhereRows(all []types.PaidElsewhere) (rows []elsewhereRow) {
+func elsewhereRows(v *visit, all []types.PaidElsewhere) (rows []elsewhereRow) {
 	for _, e := range all {
 		money, _ := showMoney(e.Money) // the API wrote it
 		day, reason := "", ""
@@ -60,9 +60,9 @@ func (v *visit) elsewhereRows(all []types.PaidElsewhere) (rows []elsewhereRow) {
 			day = e.PaidAt.In(v.zone).Format(time.DateOnly)
 		}
 		if e.Reason != "" {
-			reason = v.reason(e.Reason)
+			reason = reasonName(v, e.Reason)
 		}
-		facts := v.say("paid_elsewhere.facts", "money", money, "note", e.Note, "reason", reason, "day", day, "who", v.who(e.RecordedBy))
+		facts := v.say("paid_elsewhere.facts", "money", money, "note", e.Note, "reason", reason, "day", day, "who", who(v, e.RecordedBy))
 		if e.AboveTotal {
 			facts += " · " + v.say("warn.elsewhere.over")
 		}
@@ -71,23 +71,23 @@ func (v *visit) elsewhereRows(all []types.PaidElsewhere) (rows []elsewhereRow) {
 	return rows
 }
 
-func (v *visit) paidElsewhereView() (*paidElsewhereView, error) {
+func newPaidElsewhereView(v *visit) (*paidElsewhereView, error) {
 	order, err := v.merchant.Order(v.Context(), v.FormValue("order"))
 	if err != nil {
 		return nil, err
 	}
-	reasons, err := v.allowedReasons()
+	reasons, err := allowedReasons(v)
 	if err != nil {
 		return nil, err
 	}
 	choices := []keyValue{{"", v.say("paid_elsewhere.reason.any")}}
-	for _, reason := range v.reasonOptions(reasons) {
+	for _, reason := range reasonOptions(v, reasons) {
 		choices = append(choices, keyValue{reason.Code, reason.Label})
 	}
 	view := &paidElsewhereView{
 		Order: order, Form: v.newForm(), Back: Root + "/orders/" + escape(order.OrderNo), FromPay: v.FormValue("from") == "pay" || v.panel != nil,
-		Records: v.elsewhereRows(order.PaidElsewhere), Unit: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
-		Reasons: v.selected("reason", v.say("pay.reason"), choices),
+		Records: elsewhereRows(v, order.PaidElsewhere), Unit: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
+		Reasons: selected(v, "reason", v.say("pay.reason"), choices),
 		Amount:  v.PostFormValue("amount"), Day: v.PostFormValue("day"), Note: strings.TrimSpace(v.PostFormValue("note")),
 	}
 	if v.action() != "record" {
@@ -100,7 +100,7 @@ func (v *visit) paidElsewhereView() (*paidElsewhereView, error) {
 }
 
 func (p *paidElsewhereView) record(v *visit) error {
-	money, err := v.money(p.Amount)
+	money, err := money(v, p.Amount)
 	if err != nil {
 		return err
 	}

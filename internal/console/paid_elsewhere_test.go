@@ -21,7 +21,7 @@ const (
 )
 
 // books is what a record must not change: the wallet, its entries, from which the journal is written, and the report.
-func (s *formSite) books() string {
+func books(s *formSite) string {
 	s.t.Helper()
 	ctx := s.t.Context()
 	wallet, err := s.owner().Wallet(ctx)
@@ -58,7 +58,7 @@ func TestPaidElsewhereThroughEveryEntrance(t *testing.T) {
 			b.pressOn(form, "record", "amount", "8", "reason", "shipping", "note", "red packet").has(t, `name="amount"`, "¥8.00 · red packet")
 		}
 	}
-	before := s.books()
+	before := books(s.formSite)
 	for entrance, record := range map[string]func(){
 		"console": inPage(amy), "panel": inPage(panel),
 		"HTTP": func() {
@@ -76,7 +76,7 @@ func TestPaidElsewhereThroughEveryEntrance(t *testing.T) {
 		}
 		amy.get(Root+"/orders/o1").has(t, "¥8.00 · red packet")
 		amy.get(Root+"/orders/o1").lacks(t, `value="withdraw"`)
-		if during := s.books(); during != before {
+		if during := books(s.formSite); during != before {
 			t.Errorf("%s: the books went from\n%s\nto\n%s", entrance, before, during)
 		}
 		boss.pressOn(boss.get(Root+"/orders/o1"), "withdraw").lacks(t, "red packet")
@@ -85,7 +85,7 @@ func TestPaidElsewhereThroughEveryEntrance(t *testing.T) {
 		}
 		s.must(s.owner().CheckPayout(ctx, q))
 	}
-	if after := s.books(); after != before {
+	if after := books(s.formSite); after != before {
 		t.Errorf("the books went from\n%s\nto\n%s", before, after)
 	}
 }

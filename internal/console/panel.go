@@ -55,7 +55,7 @@ func (c *Console) visitPanel(w http.ResponseWriter, r *http.Request, p *page) {
 	err := v.meet()
 	v.caller.Operations = slices.DeleteFunc(v.caller.Operations, func(op string) bool { return !slices.Contains(panelOperations, op) })
 	if err == nil {
-		err = v.checkPanelScope()
+		err = checkPanelScope(v)
 	}
 	if err != nil {
 		v.fail(err)
@@ -75,7 +75,7 @@ func (c *Console) endPanel(w http.ResponseWriter, r *http.Request, message strin
 func outsidePanel() error { return &types.Problem{Status: http.StatusForbidden, Code: "OUTSIDE_PANEL"} }
 
 // checkPanelScope refuses a request for anything but the link's agent, order and ticket.
-func (v *visit) checkPanelScope() error {
+func checkPanelScope(v *visit) error {
 	outside := outsidePanel()
 	actions, ok := panelActions[v.page.name]
 	if !ok || v.Method == http.MethodPost && !slices.Contains(actions, v.action()) {
@@ -115,13 +115,13 @@ func (v *visit) inPanel(p *types.Payout) bool {
 const panelHistoryShown = 20
 
 // panelHistory lists the order's payouts, newest first, with links to those that the panel may open.
-func (v *visit) panelHistory(o *types.Order) ([]recordRow, error) {
+func panelHistory(v *visit, o *types.Order) ([]recordRow, error) {
 	filter := client.PayoutFilter{OrderNo: o.OrderNo, Statuses: append([]string{string(domain.Paid), string(domain.Rejected)}, openStates()...)}
 	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: panelHistoryShown})
 	if err == nil {
-		page.Payouts, err = v.withPayoutsOfParts(page.Payouts, o, filter)
+		page.Payouts, err = withPayoutsOfParts(v, page.Payouts, o, filter)
 	}
-	rows := v.recordRows(page.Payouts)
+	rows := recordRows(v, page.Payouts)
 	for i := range rows {
 		rows[i].Href = ""
 		if v.inPanel(&rows[i].Payout) {
@@ -143,7 +143,7 @@ type panelResult struct {
 	Simulated bool        `json:"simulated"`
 }
 
-func (v *visit) panelResultOf(p *types.Payout) (string, error) {
+func panelResultOf(v *visit, p *types.Payout) (string, error) {
 	sandbox, err := v.merchant.Sandbox(v.Context()) // a record is marked only on a live ledger
 	if err != nil {
 		return "", err

@@ -76,25 +76,25 @@ func (b hostTab) frameShows(text string) {
 	b.inFrame(`document.body.innerText.includes(%q)`, text)
 }
 
-func (b hostTab) clickInFrame(selector string) {
+func clickInFrame(b hostTab, selector string) {
 	b.t.Helper()
 	b.inFrame(`document.querySelector(%q).click(), true`, selector)
 }
 
-func (b hostTab) typeInFrame(name, text string) {
+func typeInFrame(b hostTab, name, text string) {
 	b.t.Helper()
 	b.inFrame(`document.getElementById(%q).focus(), document.activeElement.select(), true`, "f-"+name)
 	emulate(b.tab, input.InsertText, input.InsertTextParams{Text: text})
 }
 
-func (b hostTab) frameFits(step string) {
+func frameFits(b hostTab, step string) {
 	b.t.Helper()
 	b.picture("panel-" + step + "-" + b.look.lang)
 	b.inFrame(`document.documentElement.scrollWidth <= innerWidth`)
 }
 
 // prefill posts a message from the host page, and returns once the panel's script has had it.
-func (b hostTab) prefill(fields string) {
+func prefill(b hostTab, fields string) {
 	b.t.Helper()
 	b.inFrame(`window.delivered = false, addEventListener('message', () => { window.delivered = true; }), true`)
 	ask[bool](b.tab, `frames[0].postMessage({type: 'amends:prefill', `+fields+`}, '*'), true`)
@@ -116,23 +116,23 @@ func TestPanelPaysFromTheAfterSalesPage(t *testing.T) {
 		b.inFrame(`document.querySelector('.earlier').innerText.includes('¥5.00')`)
 		b.inFrame(`document.cookie = 'probe=1; SameSite=None; Secure', document.cookie === '' && location.hash === ''`)
 		b.inFrame(`document.forms[0].amount.value === '12.30' && document.forms[0].reason.value === 'shipping'`)
-		b.clickInFrame(`[value=other]`)
+		clickInFrame(b, `[value=other]`)
 		b.frameShows(say(lang, "pay.judged.code"))
-		b.frameFits("pay")
-		b.clickInFrame(`[value=ask]`)
+		frameFits(b, "pay")
+		clickInFrame(b, `[value=ask]`)
 		b.sees("CNY 12.30 AWAITING_SMS")
 
 		no := strings.Fields(ask[string](b.tab, `document.getElementById('results').innerText`))[1]
 		code, err := s.Code(t.Context(), no)
 		s.must(nil, err)
-		b.typeInFrame("code", string(code[0]^1)+code[1:])
-		b.clickInFrame(`[value=confirm]`)
+		typeInFrame(b, "code", string(code[0]^1)+code[1:])
+		clickInFrame(b, `[value=confirm]`)
 		b.inFrame(`document.querySelector('.wrong [name=code]')`)
-		b.frameFits("code")
-		b.typeInFrame("code", code)
-		b.clickInFrame(`[value=confirm]`)
+		frameFits(b, "code")
+		typeInFrame(b, "code", code)
+		clickInFrame(b, `[value=confirm]`)
 		b.sees(ticket + " " + no + " CNY 12.30 PAID")
-		b.frameFits("paid")
+		frameFits(b, "paid")
 
 		owner := s.session(apitest.Owner)
 		owner.get("/console/records/"+no).has(t, ticket, heading("label.entry.after_sales_detail"))
@@ -140,7 +140,7 @@ func TestPanelPaysFromTheAfterSalesPage(t *testing.T) {
 		if err != nil || len(found.Payouts) != 1 || found.Payouts[0].Status != "PAID" {
 			t.Errorf("the search for %s finds %+v, %v", ticket, found.Payouts, err)
 		}
-		b.clickInFrame("#back")
+		clickInFrame(b, "#back")
 		b.inFrame(`document.querySelector('.earlier').innerText.includes('¥12.30')`)
 	}
 }
@@ -154,21 +154,21 @@ func TestPanelRetriesAndConfirms(t *testing.T) {
 	s := newPanelSite(t, host)
 	b := newHostTab(t, s, explain.English)
 	b.frame(host, s.link("o1"))
-	b.typeInFrame("amount", "8")
-	b.clickInFrame(`#more-reasons summary`)
-	b.clickInFrame(`[value=other]`)
-	b.clickInFrame(`#extras summary`)
-	b.typeInFrame("payee", "alipay:2088123412341234")
+	typeInFrame(b, "amount", "8")
+	clickInFrame(b, `#more-reasons summary`)
+	clickInFrame(b, `[value=other]`)
+	clickInFrame(b, `#extras summary`)
+	typeInFrame(b, "payee", "alipay:2088123412341234")
 
 	b.inFrame(`document.forms[0].action = '/healthz'`) // not a page of the panel, like a proxy's error
-	b.clickInFrame(`[value=ask]`)
+	clickInFrame(b, `[value=ask]`)
 	b.frameShows(message("panel.offline"))
 	b.inFrame(`document.forms[0].action = '/console/pay'`)
-	b.clickInFrame(`[value=ask]`)
+	clickInFrame(b, `[value=ask]`)
 	b.inFrame(`document.getElementById('typed').innerText.includes('2088123412341234') && document.getElementById('offline').hidden`)
 
-	b.clickInFrame(`[value=cancel]`)
-	b.clickInFrame(`.danger[name=confirmation]`)
+	clickInFrame(b, `[value=cancel]`)
+	clickInFrame(b, `.danger[name=confirmation]`)
 	b.inFrame(`JSON.parse(document.getElementById('payment').dataset.result).status === 'CANCELLED'`)
 	b.inFrame(`JSON.parse(document.getElementById('payment').dataset.result).simulated`)
 }
@@ -193,16 +193,16 @@ func TestPanelRefusalsInABrowser(t *testing.T) {
 	t.Log("a message changes neither the order, the ticket, the account nor what the agent typed")
 	b.frame(host, link)
 	b.inFrame(ready)
-	b.prefill(`amount: '7', reason: 'other', order: 'o2', external: 'T-2', payee: 'wechat:x'`)
+	prefill(b, `amount: '7', reason: 'other', order: 'o2', external: 'T-2', payee: 'wechat:x'`)
 	b.inFrame(`['amount', 'order', 'external', 'payee'].map((name) => document.forms[0][name].value).join() === '7,o1,T-1,'`)
-	b.typeInFrame("amount", "8")
-	b.prefill(`amount: '99'`)
+	typeInFrame(b, "amount", "8")
+	prefill(b, `amount: '99'`)
 	b.inFrame(`document.forms[0].amount.value === '8'`)
-	b.frameFits("narrow")
+	frameFits(b, "narrow")
 
 	t.Log("another order is refused")
 	b.inFrame(`document.forms[0].order.value = 'o2'`)
-	b.clickInFrame(`[value=ask]`)
+	clickInFrame(b, `[value=ask]`)
 	b.frameShows(message("problem.OUTSIDE_PANEL"))
 
 	t.Log("a link opens once, the host is told so, and a new one replaces it in the same frame")
@@ -215,7 +215,7 @@ func TestPanelRefusalsInABrowser(t *testing.T) {
 	t.Log("an open panel and an unused link expire")
 	link = s.link("o1")
 	s.ahead.Store(int64(time.Hour))
-	b.clickInFrame(`[value=check]`)
+	clickInFrame(b, `[value=check]`)
 	b.await("the host is told", func() bool {
 		return ask[bool](b.tab, `received.join() === 'amends:expired,amends:ready,amends:expired'`)
 	})
@@ -225,7 +225,7 @@ func TestPanelRefusalsInABrowser(t *testing.T) {
 	t.Log("a listed origin that is not the link's can neither send nor receive")
 	b.frame(neighbour, s.link("o1"))
 	b.inFrame(ready)
-	b.prefill(`amount: '7'`)
+	prefill(b, `amount: '7'`)
 	b.inFrame(`document.forms[0].amount.value === ''`)
 	b.inFrame(`parent.postMessage({type: 'last'}, '*'), true`)
 	b.await("only the last message", func() bool { return ask[bool](b.tab, `received.join() === 'last'`) })

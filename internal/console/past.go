@@ -51,7 +51,7 @@ func showPast(v *visit) (any, error) {
 	since, err := v.merchant.Past(v.Context(), "", view.Moment.At.Format(time.RFC3339Nano))
 	slices.SortStableFunc(since.Changes, func(a, b types.PastChange) int { return cmp.Compare(detail(a.What), detail(b.What)) })
 	for _, c := range since.Changes {
-		switch c.What = v.nameOf(c.What); {
+		switch c.What = nameOf(v, c.What); {
 		case c.What == "":
 		case len(view.Changes) == rowsShown:
 			view.More++
@@ -81,7 +81,7 @@ var usedAs = map[string]string{
 
 // nameOf is what people call a figure of a moment; "" for one that has no name, such as the limits
 // of a policy, whose version is named.
-func (v *visit) nameOf(what string) string {
+func nameOf(v *visit, what string) string {
 	listing, rest, _ := strings.Cut(what, ".")
 	of, key := "", rest
 	switch listing {

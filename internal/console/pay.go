@@ -21,7 +21,7 @@ import (
 var payHandler = handler{
 	of: &payPage, actions: []string{"ask", "check", "not_received"},
 	get: func(v *visit) (any, error) {
-		view := v.payView()
+		view := newPayView(v)
 		if v.wentBack() && view.Photos != nil {
 			if err := view.Photos.read(v); err != nil {
 				return nil, err
@@ -41,7 +41,7 @@ var payHandler = handler{
 		return view, err
 	},
 	post: func(v *visit) (any, error) {
-		view := v.payView()
+		view := newPayView(v)
 		to, err := view.submit(v)
 		switch {
 		case errors.Is(err, errNoOrder):
@@ -118,7 +118,7 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 		return p.askInstead(v, err)
 	}
 	if err == nil && answer.Unsent != nil { // no money is held for a code that cannot come
-		p.Judged = v.verdictOf(&q, &answer)
+		p.Judged = verdictOf(v, &q, &answer)
 		return errNoCode
 	}
 	if err != nil || answer.Status != string(domain.Authorized) {
@@ -135,7 +135,7 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Figures: hashOf(answer.Payee), Facts: []keyValue{
 		v.fact("order_no", q.OrderNo),
 		{v.say("upload.field.item"), cmp.Or(q.Article, p.Order.Item)},
-		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", v.reason(q.Reason)), v.fact("replaces", q.Replaces),
+		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", reasonName(v, q.Reason)), v.fact("replaces", q.Replaces),
 	}})
 }
 
@@ -200,13 +200,13 @@ type payView struct {
 	Rejection     string // see lastRejection
 }
 
-// payView is what the address and the form say.
-func (v *visit) payView() *payView {
+// newPayView is what the address and the form say.
+func newPayView(v *visit) *payView {
 	view := &payView{
 		Form: v.newForm(), OrderNo: pasted.Visible(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
 		Reason: v.FormValue("reason"), Article: v.FormValue("article"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"),
 		Customer: pasted.Visible(v.FormValue("customer_account")), Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
-		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")), InPanel: v.panel != nil, Photos: v.photosView(),
+		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")), InPanel: v.panel != nil, Photos: newPhotosView(v),
 	}
 	if id := v.FormValue("case"); domain.IsPayoutNo(domain.PayoutOfDispute(id)) {
 		view.Case = id
@@ -239,7 +239,7 @@ func (p *payView) prepare(v *visit) error {
 			p.Try = demo.Order(ctx, v.merchant.ID())
 		}
 		if v.about.Service.State != "open" { // then there is something else to do first
-			obstacles, err := v.obstacles()
+			obstacles, err := obstacles(v)
 			if err != nil {
 				return err
 			}
@@ -259,35 +259,35 @@ func (p *payView) prepare(v *visit) error {
 	if err != nil {
 		return err
 	}
-	p.Order, p.Placed, p.Status = &order, v.at(order.PlacedAt), v.orderState(cmp.Or(order.StateRead, order.State))
-	p.Account, p.Unit = v.accountFields(order.PayeeKinds), &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
+	p.Order, p.Placed, p.Status = &order, v.at(order.PlacedAt), orderState(v, cmp.Or(order.StateRead, order.State))
+	p.Account, p.Unit = newAccountFields(v, order.PayeeKinds), &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
 	if p.InPanel {
-		if p.History, err = v.panelHistory(&order); err != nil {
+		if p.History, err = panelHistory(v, &order); err != nil {
 			return err
 		}
 	}
 	if articles := domain.Each(order.Articles); len(articles) > 1 {
 		p.Articles = articles
 	}
-	p.Records, p.MayRecord = v.elsewhereRows(order.PaidElsewhere), p.Typed == nil && v.open(&paidElsewherePage)
-	p.Compensated = v.compensated(p.OrderNo)
-	p.Awaited = v.awaitedOnOtherOrder(&order)
+	p.Records, p.MayRecord = elsewhereRows(v, order.PaidElsewhere), p.Typed == nil && v.open(&paidElsewherePage)
+	p.Compensated = compensated(v, p.OrderNo)
+	p.Awaited = awaitedOnOtherOrder(v, &order)
 	if err := p.checkOvertaken(v); err != nil {
 		return err
 	}
-	reasons, err := v.allowedReasons()
+	reasons, err := allowedReasons(v)
 	if err != nil {
 		return err
 	}
 	if len(reasons) == 0 {
 		return v.wrong("pay.noreason")
 	}
-	p.Reasons = v.reasonOptions(reasons)
+	p.Reasons = reasonOptions(v, reasons)
 	if err := p.relate(v); err != nil {
 		return err
 	}
-	p.PaidElsewhere = v.shopThatPaid(p.OrderNo)
-	p.Rejection, err = v.lastRejection(p.OrderNo)
+	p.PaidElsewhere = shopThatPaid(v, p.OrderNo)
+	p.Rejection, err = lastRejection(v, p.OrderNo)
 	if err != nil {
 		return err
 	}
@@ -312,7 +312,7 @@ func (p *payView) prepare(v *visit) error {
 	p.MayMark = !p.InPanel && order.Customer != "" && !isErased(order.Customer) && v.open(&marksPage)
 	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim
 	p.ByLink = v.deciding.PayeeSource == domain.PayeeSourceClaim && !p.NoClaimPage
-	p.Room.ClaimReview = v.claimReview(&order, p.Room)
+	p.Room.ClaimReview = claimReview(v, &order, p.Room)
 	overdrawn := order.Remaining != nil && strings.HasPrefix(order.Remaining.Amount, "-") // by a payout that did not arrive
 	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" || overdrawn {
 		order.Remaining = nil
@@ -334,7 +334,7 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		q.Article = p.Article
 	}
 	var err error
-	if q.Money, err = v.money(p.Amount); err != nil {
+	if q.Money, err = money(v, p.Amount); err != nil {
 		return q, err
 	}
 	if err := p.relation.complete(v, &q); err != nil {
@@ -362,7 +362,7 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 
 // money is an amount as people type it, with a sign, commas, wide digits or an input method's
 // full stop, in the merchant's currency.
-func (v *visit) money(text string) (types.Money, error) {
+func money(v *visit, text string) (types.Money, error) {
 	if strings.TrimSpace(text) == "" {
 		return types.Money{}, v.wrongAmount(text, "pay.amount.missing")
 	}

@@ -25,9 +25,9 @@ type accountFields struct {
 	pasted  pasted.Account
 }
 
-// accountFields reads the submitted account. Number and Holder become what was read, unless that would
+// newAccountFields reads the submitted account. Number and Holder become what was read, unless that would
 // lose something that the text says.
-func (v *visit) accountFields(kinds []string) accountFields {
+func newAccountFields(v *visit, kinds []string) accountFields {
 	if len(kinds) == 0 {
 		kinds = []string{rails.KindBank, rails.KindAlipay, rails.KindWechat}
 	}
@@ -144,8 +144,8 @@ func groupedAccount(payee string) string {
 }
 
 // typedAccount is the account in the submitted form, with a bank's number in groups of four.
-func (v *visit) typedAccount() []keyValue {
-	a := v.accountFields(nil)
+func typedAccount(v *visit) []keyValue {
+	a := newAccountFields(v, nil)
 	number := a.Number
 	if account, err := rails.ReadAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
 		number = inFours(account.ID)

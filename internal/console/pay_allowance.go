@@ -7,23 +7,23 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// withAllowance adds the reason that has its own allowance to the room that all other reasons have.
-func (v *visit) withAllowance(r *room, limits types.PayoutLimits) *room {
+// addAllowance adds the reason that has its own allowance to the room that all other reasons have.
+func addAllowance(v *visit, r *room, limits types.PayoutLimits) *room {
 	a := limits.Allowance
 	if a == nil {
 		if isRefunded(limits.Obstacles) {
-			hint := step{Text: v.allowanceHint()}
+			hint := step{Text: allowanceHint(v)}
 			r.Obstacle.Rules[0].Try = append(r.Obstacle.Rules[0].Try, hint)
 		}
 		return r
 	}
 	refunded := isRefunded(limits.Obstacles)
 	limits.Obstacles, limits.Amounts, limits.Range = a.Obstacles, a.Amounts, a.Range
-	own := v.roomWithin(&limits)
+	own := roomWithin(v, &limits)
 	switch {
 	case r.Obstacle == nil && own.Most != nil:
 		most, _ := showMoney(own.Most) // it accepts a Money
-		r.Allowance = v.say("pay.allowance", "reason", v.reason(a.Reason), "most", most)
+		r.Allowance = v.say("pay.allowance", "reason", reasonName(v, a.Reason), "most", most)
 	case own.Most != nil, refunded:
 		own.OnlyReason = a.Reason
 		return own
@@ -32,9 +32,9 @@ func (v *visit) withAllowance(r *room, limits types.PayoutLimits) *room {
 }
 
 // allowanceHint says what keeps return postage from being paid on a refunded order.
-func (v *visit) allowanceHint() string {
+func allowanceHint(v *visit) string {
 	if p, err := v.nextPolicy(); err == nil && p.AllowanceAmount != nil {
-		return v.say("pay.allowance.disabled", "reason", v.reason(p.AllowanceReason))
+		return v.say("pay.allowance.disabled", "reason", reasonName(v, p.AllowanceReason))
 	}
 	return v.say("pay.allowance.off")
 }
@@ -53,6 +53,6 @@ func (p *payView) offerOnly(v *visit, reason string) {
 	case p.Reason == "" && !p.Sent:
 		p.Reason = reason
 	case p.Reason != "" && p.Reason != reason:
-		p.LostReason = v.reason(p.Reason)
+		p.LostReason = reasonName(v, p.Reason)
 	}
 }

@@ -112,7 +112,7 @@ func TestPayAgainDoesNotSelectAnotherReason(t *testing.T) {
 	amy.get(Root+"/pay?order=o1").has(t, selected)
 }
 
-// withAllowance is the default policy, under the agreement that the test's shop has accepted.
+// addAllowance is the default policy, under the agreement that the test's shop has accepted.
 func withAllowance() domain.Policy {
 	p := domain.DefaultPolicy("CNY")
 	p.AgreementVersion = "1"

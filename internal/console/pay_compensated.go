@@ -14,7 +14,7 @@ const compensationsCounted = 100
 
 // compensated says how many promises an order's customer has received, also elsewhere, and links to those
 // payouts. It is nil if never, and for anyone who may not see them: the pay panel is limited to its one order.
-func (v *visit) compensated(orderNo string) *choice {
+func compensated(v *visit, orderNo string) *choice {
 	if v.panel != nil || !v.can("list-payouts") {
 		return nil
 	}
@@ -30,11 +30,11 @@ func (v *visit) compensated(orderNo string) *choice {
 			received[p.Promise.PromiseNo] = p.Promise.Received
 		}
 	}
-	amounts := slices.AppendSeq(v.paidElsewhereToCustomerOf(orderNo), maps.Values(received))
+	amounts := slices.AppendSeq(paidElsewhereToCustomerOf(v, orderNo), maps.Values(received))
 	if len(amounts) == 0 {
 		return nil
 	}
-	money, _ := showMoney(v.sum(amounts)) // the API wrote them
+	money, _ := showMoney(sumAmounts(v, amounts)) // the API wrote them
 	c := &choice{Name: v.say("records.compensated", "n", len(amounts), "money", money)}
 	if len(received) > 0 {
 		filter := recordFilter{CustomerOf: orderNo, Status: paid}
@@ -44,7 +44,7 @@ func (v *visit) compensated(orderNo string) *choice {
 }
 
 // paidElsewhereToCustomerOf returns the amounts that are recorded on the customer's newest orders.
-func (v *visit) paidElsewhereToCustomerOf(orderNo string) (amounts []types.Money) {
+func paidElsewhereToCustomerOf(v *visit, orderNo string) (amounts []types.Money) {
 	if !v.can("search-orders") {
 		return nil
 	}
@@ -65,7 +65,7 @@ func (v *visit) paidElsewhereToCustomerOf(orderNo string) (amounts []types.Money
 
 // awaitedOnOtherOrder returns an unpaid or open payout for another purchase of an order's customer, or nil.
 // Somebody who takes over the conversation may be about to pay the same compensation.
-func (v *visit) awaitedOnOtherOrder(order *types.Order) *types.Payout {
+func awaitedOnOtherOrder(v *visit, order *types.Order) *types.Payout {
 	if v.panel != nil || !v.can("list-payouts") {
 		return nil
 	}

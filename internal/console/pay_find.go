@@ -28,19 +28,19 @@ func (p *payView) find(v *visit) (only string, err error) {
 	if !v.can("search-orders") {
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	}
-	found, err := v.findOrders(v.merchant, p.OrderNo, payMatches)
+	found, err := findOrders(v, v.merchant, p.OrderNo, payMatches)
 	if err != nil {
 		return "", err
 	}
 	p.findElsewhere(v)
-	if !v.isWholeNumber() {
+	if !isWholeNumber(v) {
 		p.Unstored = found.Unstored
 	}
 	hasOthers := len(p.Elsewhere)+len(p.Unstored) > 0
 	switch {
 	case len(found.Orders) == 0 && hasOthers:
 		if len(p.Elsewhere) == 0 {
-			p.AsNumber = v.asWholeNumber(p.OrderNo)
+			p.AsNumber = asWholeNumber(v, p.OrderNo)
 		}
 		return "", nil
 	case len(found.Orders) == 0:
@@ -48,9 +48,9 @@ func (p *payView) find(v *visit) (only string, err error) {
 		if shown, err := p.showOffer(v, newest.Orders); shown {
 			return "", err
 		}
-		p.Missing = v.missingOrder(p.OrderNo, found.UploadedAt, newest.Orders)
+		p.Missing = newMissingOrder(v, p.OrderNo, found.UploadedAt, newest.Orders)
 		if p.Missing.Customer {
-			p.AsNumber = v.asWholeNumber(p.OrderNo)
+			p.AsNumber = asWholeNumber(v, p.OrderNo)
 		}
 		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	case !p.Ambiguous && slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
@@ -69,7 +69,7 @@ func (p *payView) find(v *visit) (only string, err error) {
 
 func (p *payView) offer(v *visit, orders []types.StoredOrder) {
 	for _, o := range orders {
-		p.Matches = append(p.Matches, v.orderRow(o))
+		p.Matches = append(p.Matches, newOrderRow(v, o))
 	}
 }
 
@@ -107,9 +107,9 @@ type missingOrder struct {
 	MayUpload        bool
 }
 
-func (v *visit) missingOrder(text string, uploaded *time.Time, newest []types.StoredOrder) *missingOrder {
+func newMissingOrder(v *visit, text string, uploaded *time.Time, newest []types.StoredOrder) *missingOrder {
 	no := cmp.Or(pasted.OrderNumber(text), text)
-	m := &missingOrder{Uploaded: v.at(uploaded), Customer: v.namesCustomer(text, newest), MayUpload: v.caller.Role != string(domain.RoleAgent)}
+	m := &missingOrder{Uploaded: v.at(uploaded), Customer: namesCustomer(v, text, newest), MayUpload: v.caller.Role != string(domain.RoleAgent)}
 	if len(newest) > 0 {
 		m.Newest = v.at(newest[0].PlacedAt)
 	}
@@ -124,8 +124,8 @@ func (v *visit) missingOrder(text string, uploaded *time.Time, newest []types.St
 	return m
 }
 
-func (v *visit) namesCustomer(text string, newest []types.StoredOrder) bool {
-	if v.isWholeNumber() {
+func namesCustomer(v *visit, text string, newest []types.StoredOrder) bool {
+	if isWholeNumber(v) {
 		return !pasted.MayBeOrderNumber(text)
 	}
 	return pasted.NamesCustomer(text, orderMatches{Orders: newest}.numbers())
@@ -133,10 +133,10 @@ func (v *visit) namesCustomer(text string, newest []types.StoredOrder) bool {
 
 // isWholeNumber reports whether the person has overruled the guess that the text is a customer, or
 // the end of another number.
-func (v *visit) isWholeNumber() bool { return v.FormValue("whole") != "" }
+func isWholeNumber(v *visit) bool { return v.FormValue("whole") != "" }
 
 // asWholeNumber returns the address that overrules that guess; "" if the text can be no number.
-func (v *visit) asWholeNumber(text string) string {
+func asWholeNumber(v *visit, text string) string {
 	if !pasted.MayBeOrderNumber(text) {
 		return ""
 	}

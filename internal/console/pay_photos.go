@@ -37,7 +37,7 @@ type photo struct {
 // Value is the photo as a field of the form.
 func (p photo) Value() string { return base64.RawURLEncoding.EncodeToString(p.content) + " " + p.Name }
 
-func (v *visit) photosView() *photosView {
+func newPhotosView(v *visit) *photosView {
 	if !v.can("attach-file") {
 		return nil
 	}

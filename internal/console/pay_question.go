@@ -26,8 +26,8 @@ type earlierPayout struct {
 	answers []types.EarlierAnswer // none for a payout that the API did not ask about
 }
 
-func (v *visit) earlierPayout(p types.Payout) earlierPayout {
-	e := earlierPayout{recordRow: v.recordRows([]types.Payout{p})[0]}
+func newEarlierPayout(v *visit, p types.Payout) earlierPayout {
+	e := earlierPayout{recordRow: recordRows(v, []types.Payout{p})[0]}
 	key := "pay.question.requested"
 	if e.IsPaid() {
 		key = "pay.question.paid"
@@ -35,7 +35,7 @@ func (v *visit) earlierPayout(p types.Payout) earlierPayout {
 	money, _ := showMoney(p.Money) // the API wrote it
 	e.Facts = v.say(key, "who", e.By, "money", money, "time", cmp.Or(e.Asked, &moment{}).Text, "reason", explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel))
 	if c := p.Closed; c != nil {
-		e.Closing = v.say("unpaid.closed", "who", v.who(c.By), "why", c.Why)
+		e.Closing = v.say("unpaid.closed", "who", who(v, c.By), "why", c.Why)
 	}
 	if v.panel != nil && !v.inPanel(&p) {
 		e.Href = ""
@@ -66,7 +66,7 @@ func (e earlierPayout) IsDisputed() bool { return isDisputed(&e.Payout) }
 func (e earlierPayout) Mistake() string { return mistakePrefix + e.PayoutNo }
 
 // because is what a request has to say to replace the payout.
-func (e earlierPayout) because() domain.Because {
+func because(e earlierPayout) domain.Because {
 	switch {
 	case e.Offers(payout.Report): // the limits then show why
 		return domain.BecauseNotReceived
@@ -118,7 +118,7 @@ func (p *payView) askAboutEarlier(v *visit) error {
 		return outsidePanel()
 	}
 	if !listed { // it has changed since, or the form has. The ledger judges the answer
-		p.Earlier = append(p.Earlier, v.earlierPayout(*p.answered))
+		p.Earlier = append(p.Earlier, newEarlierPayout(v, *p.answered))
 	}
 	return nil
 }
@@ -127,7 +127,7 @@ func (p *payView) listEarlier(v *visit) error {
 	if !p.Room.hasEarlier && isZero(p.Order.PaidOut) { // the ordinary payout needs no further call
 		return nil
 	}
-	amount, _ := v.money(p.Amount) // the request reports a malformed one
+	amount, _ := money(v, p.Amount) // the request reports a malformed one
 	options := []client.Option{client.ForAmount(amount.Amount)}
 	if p.offersReason() {
 		options = append(options, client.ForReason(p.Reason))
@@ -148,7 +148,7 @@ func (p *payView) listEarlier(v *visit) error {
 		if err != nil {
 			return err
 		}
-		e := v.earlierPayout(record)
+		e := newEarlierPayout(v, record)
 		e.answers = listed.Answers
 		if p.InPanel && !v.isCaller(record.RequestedBy) { // the panel corrects only its user's requests
 			e.answers = slices.DeleteFunc(e.answers, func(a types.EarlierAnswer) bool { return a.Answer == string(payout.Mistake) })
@@ -180,7 +180,7 @@ func (p *payView) describe(v *visit, no string) earlierPayout {
 	}
 	found, err := v.merchant.Payout(v.Context(), no)
 	if err == nil && (!p.InPanel || v.panelCovers(found.OrderNo)) {
-		suspect = v.earlierPayout(found)
+		suspect = newEarlierPayout(v, found)
 	}
 	return suspect
 }
@@ -191,7 +191,7 @@ func (r *relation) complete(v *visit, q *types.PayoutRequest) error {
 	if shown, ok := strings.CutPrefix(r.Answer, additionalPrefix); ok {
 		additional = strings.Fields(shown)
 	}
-	own := v.payoutOfForm()
+	own := payoutOfForm(v)
 	unanswered := func(no string) bool { return no != own && !slices.Contains(additional, no) }
 	switch {
 	case r.Replaced != nil:
@@ -213,7 +213,7 @@ func (r *relation) complete(v *visit, q *types.PayoutRequest) error {
 }
 
 // payoutOfForm is the number that this very form gets. If it is sent again, the ledger repeats its response.
-func (v *visit) payoutOfForm() string {
+func payoutOfForm(v *visit) string {
 	id, _ := commandid.Of(nil, domain.MerchantStream(v.merchant.ID()), v.PostFormValue("key"))
 	return domain.PayoutNo(id)
 }

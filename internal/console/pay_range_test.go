@@ -151,7 +151,7 @@ func (w *rangeWorld) checkFigures(q types.PayoutRequest, r *room) {
 func (w *rangeWorld) anyAccepted(view *payView, q types.PayoutRequest) bool {
 	requests := []types.PayoutRequest{q}
 	for _, row := range view.Earlier {
-		q.Because = string(row.because())
+		q.Because = string(because(row))
 		q.Replaces, q.NewAccount, q.AdditionalTo = row.PayoutNo, true, nil
 		requests = append(requests, q)
 	}
@@ -169,7 +169,7 @@ func (w *rangeWorld) anyAccepted(view *payView, q types.PayoutRequest) bool {
 // step opens Pay, checks its figures, and requests a payout within them. It returns that payout's number, or "".
 func (w *rangeWorld) step(orderNo, from string) string {
 	query := url.Values{"order": {orderNo}, "from": {from}, "reason": {oneOf(w, reasonsTried...)}}
-	view := w.payViewOf(query)
+	view := payViewOf(w.formSite.site, query)
 	q := w.request(view, w.newAccount())
 	hasForm := view.Room.Obstacle == nil
 	if possible := w.anyAccepted(view, q); possible != hasForm {

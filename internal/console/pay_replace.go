@@ -72,7 +72,7 @@ func (p *payView) relate(v *visit) error {
 			if err := p.replace(v, was); err != nil {
 				return err
 			}
-			p.Failure = v.whyEnded(p.Replaced)
+			p.Failure = whyEnded(v, p.Replaced)
 			return nil
 		}
 		if err := p.keepCase(v, no); err != nil {
@@ -114,12 +114,12 @@ func (p *payView) findRoomByReplacing(v *visit) error {
 		if p.Room.Obstacle == nil && p.Room.OnlyReason == "" {
 			return nil
 		}
-		k := kind{row.Status, row.because(), row.Offers(payout.Report), row.Reason == v.deciding.AllowanceReason}
+		k := kind{row.Status, because(row), row.Offers(payout.Report), row.Reason == v.deciding.AllowanceReason}
 		if tried[k] {
 			continue
 		}
 		tried[k] = true
-		room, err := p.roomFor(v, "", &row.Payout, row.because())
+		room, err := p.roomFor(v, "", &row.Payout, because(row))
 		if err != nil {
 			return err
 		}
@@ -174,21 +174,21 @@ func (p *payView) refill(v *visit, was *types.Payout) {
 		p.Amount = cmp.Or(was.Promise.Due, &was.Promise.Promised).Amount
 	}
 	p.Article = was.Article
-	p.Failure = v.earlierCause(was)
+	p.Failure = earlierCause(v, was)
 	p.BuyerNote, p.InternalNote = was.BuyerNote, was.InternalNote
 	if was.Status == string(domain.Refused) { // the form repeats that request, and replaces nothing
 		p.External = was.External
 	}
 }
 
-func (v *visit) whyEnded(p *types.Payout) string {
-	return cmp.Or(v.stoppingRule(p.Rejection), p.Rejection, v.failure(cmp.Or(p.DecidingRule, p.FailureCode), p.ProviderError))
+func whyEnded(v *visit, p *types.Payout) string {
+	return cmp.Or(stoppingRule(v, p.Rejection), p.Rejection, failure(v, cmp.Or(p.DecidingRule, p.FailureCode), p.ProviderError))
 }
 
 // replace makes the request a replacement in the chain of a payout.
 func (p *payView) replace(v *visit, was *types.Payout) (err error) {
 	p.Replaced = was
-	if no := v.newestOfChain(was); no != was.PayoutNo && p.Because == "" {
+	if no := newestOfChain(v, was); no != was.PayoutNo && p.Because == "" {
 		p.Replaced, err = p.payoutOfOrder(v, no)
 	}
 	if err != nil {
@@ -202,7 +202,7 @@ func (p *payView) replace(v *visit, was *types.Payout) (err error) {
 
 // newestOfChain keeps to the payout that the form showed, so that a form that is sent again makes the same
 // request. The ledger links it to the chain's end anyway.
-func (v *visit) newestOfChain(p *types.Payout) string {
+func newestOfChain(v *visit, p *types.Payout) string {
 	chain, shown := domain.Each(p.Chain), v.text("shown")
 	newest := p.PayoutNo
 	for _, member := range chain {
@@ -220,7 +220,7 @@ func (p *payView) keepCase(v *visit, no string) error {
 		return nil
 	}
 	disputed := ""
-	err := v.eachEvent(no, func(event domain.Event) {
+	err := eachEvent(v, no, func(event domain.Event) {
 		switch e := event.(type) {
 		case domain.PayoutRequested:
 			disputed = e.Earlier
@@ -231,7 +231,7 @@ func (p *payView) keepCase(v *visit, no string) error {
 	if err != nil || disputed == "" {
 		return err
 	}
-	err = v.eachEvent(disputed, func(event domain.Event) {
+	err = eachEvent(v, disputed, func(event domain.Event) {
 		switch e := event.(type) {
 		case domain.DisputeOpened:
 			p.Case = e.Dispute
@@ -245,7 +245,7 @@ func (p *payView) keepCase(v *visit, no string) error {
 	return err
 }
 
-func (v *visit) eachEvent(payoutNo string, do func(domain.Event)) error {
+func eachEvent(v *visit, payoutNo string, do func(domain.Event)) error {
 	stored, err := v.merchant.PayoutEvents(v.Context(), payoutNo)
 	if err != nil {
 		return err

@@ -87,7 +87,7 @@ func (p *payView) wayToResend(v *visit) error {
 		try = append(try, step{Text: v.say("pay.resend.report") + " "})
 	}
 	try = append(try, step{Text: v.say("pay.resend.uphold", "money", money)})
-	if href := v.earlierPayout(*p.resent).Href; href != "" {
+	if href := newEarlierPayout(v, *p.resent).Href; href != "" {
 		try = append(try, step{v.say("advice.link", "page", p.resent.PayoutNo), href})
 	}
 	return &mistake{text: v.say("pay.resend.counts", "money", money), try: try}

@@ -13,7 +13,7 @@ import (
 // an amount that was meant as the total before it is paid. It is nil for any other payout.
 func (p *payView) totalAfter(v *visit) *types.Money {
 	paysMore := p.Case != "" || domain.IsPayoutNo(p.Rest)
-	amount, err := v.money(p.Amount)
+	amount, err := money(v, p.Amount)
 	if !paysMore || p.resent != nil || err != nil {
 		return nil
 	}
@@ -28,7 +28,7 @@ func (p *payView) askFirst(v *visit) {
 		q.Replaces = p.Replaced.PayoutNo
 	}
 	var err error
-	if q.Money, err = v.money(p.Amount); err == nil {
+	if q.Money, err = money(v, p.Amount); err == nil {
 		_, err = v.merchant.CheckPayout(v.Context(), q)
 	}
 	p.askAbout(v, err)
@@ -51,7 +51,7 @@ func (p *payView) askInstead(v *visit, refusal error) error {
 }
 
 func (p *payView) isSentAgain(v *visit) bool {
-	return slices.Contains(p.Order.Payouts, v.payoutOfForm())
+	return slices.Contains(p.Order.Payouts, payoutOfForm(v))
 }
 
 // checkOvertaken ends a form for a follow-up or a rest if its order has had a payout since it was shown. Its

@@ -13,7 +13,7 @@ func TestRestOfAFullOrderInBrowser(t *testing.T) {
 	s := newSite(t)
 	c := newChrome(t, s)
 	for order, l := range map[string]look{"7100": {desk, "en", false, true}, "7200": {phone, "zh-Hans", false, true}} {
-		id := s.fullOrder(order)
+		id := fullOrder(s, order)
 		b := c.tab(l)
 		b.logIn(apitest.Platform)
 		b.open(caseAddress(id) + "?merchant=m1")
@@ -45,6 +45,6 @@ func TestRestOfAFullOrderInBrowser(t *testing.T) {
 		if ask[bool](b, `!!document.querySelector("#follows")`) {
 			t.Error("the form offers to pay the rest again")
 		}
-		s.wantRestPaidOnce(id)
+		wantRestPaidOnce(s, id)
 	}
 }

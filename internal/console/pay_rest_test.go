@@ -47,7 +47,7 @@ func TestPayAsksAboutARestThatIsOwed(t *testing.T) {
 }
 
 // fullOrder has 12.00, 25.00 and a red packet of 8.00 under the default limits, and a complaint that 15.00 is missing.
-func (s *site) fullOrder(order string) (caseID string) {
+func fullOrder(s *site, order string) (caseID string) {
 	s.t.Helper()
 	ctx, platform := s.t.Context(), s.As(apitest.Platform).Merchant("m1")
 	s.publish(func(p *domain.Policy) {
@@ -73,7 +73,7 @@ func (s *site) fullOrder(order string) (caseID string) {
 }
 
 // wantRestPaidOnce also fails if an attempt has left a row.
-func (s *site) wantRestPaidOnce(caseID string) {
+func wantRestPaidOnce(s *site, caseID string) {
 	s.t.Helper()
 	got, err := s.As(apitest.Platform).Merchant("m1").Replay(s.t.Context(), caseID)
 	if err != nil {
@@ -88,7 +88,7 @@ func (s *site) wantRestPaidOnce(caseID string) {
 func TestFollowUpAsksBeforeItIsSubmitted(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	id, amy, owner := s.fullOrder("7100"), s.as(apitest.Agent), s.as(apitest.Owner)
+	id, amy, owner := fullOrder(s, "7100"), s.as(apitest.Agent), s.as(apitest.Owner)
 	s.as(apitest.Platform).act(caseAddress(id)+"?merchant=m1", "uphold", "reason", "the chat")
 	s.upToDate(apitest.Owner).get(todoAddress).lacks(t, english(doubtTwice))
 	address := Root + "/pay?order=7100&reason=quality&case=" + id
@@ -107,7 +107,7 @@ func TestFollowUpAsksBeforeItIsSubmitted(t *testing.T) {
 	}
 	owner.get(todoAddress).lacks(t, english(doubtTwice))
 	s.approveAndPay(rest)
-	s.wantRestPaidOnce(id)
+	wantRestPaidOnce(s, id)
 }
 
 func TestReturnedRestIsPaidAgainInFull(t *testing.T) {

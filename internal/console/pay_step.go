@@ -8,7 +8,7 @@ import (
 
 // showPayAgain shows a submitted Pay form with the questions that a dry run raises now.
 func showPayAgain(v *visit) (any, error) {
-	p := v.payView()
+	p := newPayView(v)
 	if err := p.prepare(v); errors.Is(err, errNoOrder) || err == nil && p.Order == nil {
 		return p, v.wrongField("order", "pay.unknown", "order", p.OrderNo)
 	} else if err != nil || v.action() == "not_received" {
@@ -32,7 +32,7 @@ func showPayAgain(v *visit) (any, error) {
 		return p, nil
 	}
 	if err == nil && answer.Unsent != nil {
-		p.Judged = v.verdictOf(&q, &answer)
+		p.Judged = verdictOf(v, &q, &answer)
 	}
 	return p, err
 }

@@ -40,7 +40,7 @@ func (p *payView) orderOrTyped(v *visit) (types.Order, error) {
 		return order, err
 	}
 	continued := p.continued(v, limits.TypedOrderNo)
-	total, wrong := v.money(cmp.Or(v.FormValue("order_total"), amountOf(continued.OrderTotal)))
+	total, wrong := money(v, cmp.Or(v.FormValue("order_total"), amountOf(continued.OrderTotal)))
 	if wrong != nil {
 		p.offerTyping(v, order.Paid)
 		p.possible.hadRequest = knownByPayouts
@@ -81,7 +81,7 @@ func (p *payView) offerTyping(v *visit, earlier *types.Money) {
 
 // showOffer reports whether the page offers to type the order. A number that has had a request is one, whatever its form.
 func (p *payView) showOffer(v *visit, newest []types.StoredOrder) (shown bool, err error) {
-	if p.possible == nil || !p.possible.hadRequest && v.namesCustomer(p.OrderNo, newest) {
+	if p.possible == nil || !p.possible.hadRequest && namesCustomer(v, p.OrderNo, newest) {
 		return false, nil
 	}
 	p.Offer = p.possible

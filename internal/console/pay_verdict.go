@@ -44,19 +44,19 @@ func (p *payView) judge(v *visit, q types.PayoutRequest) error {
 		p.askAbout(v, err)
 		p.Judged = &verdict{No: v.problem(p.explainResend(v, err))}
 		p.Room.Most, p.Room.Freely = nil, nil // the order's figures do not hold for this request
-		p.Room.setRange(v.rangeBelow(q, err))
+		p.Room.setRange(rangeBelow(v, q, err))
 		return nil
 	}
 	if err != nil {
 		return err
 	}
-	p.Judged = v.verdictOf(&q, &answer)
+	p.Judged = verdictOf(v, &q, &answer)
 	p.Room.setRange(answer.Range)
 	return nil
 }
 
 // rangeBelow returns the range of a request that was refused for its amount alone, or nil.
-func (v *visit) rangeBelow(q types.PayoutRequest, refusal error) *types.AmountRange {
+func rangeBelow(v *visit, q types.PayoutRequest, refusal error) *types.AmountRange {
 	refused, ok := errors.AsType[*types.Problem](refusal)
 	if !ok || refused.Largest == nil {
 		return nil
@@ -66,7 +66,7 @@ func (v *visit) rangeBelow(q types.PayoutRequest, refusal error) *types.AmountRa
 	return answer.Range
 }
 
-func (v *visit) verdictOf(q *types.PayoutRequest, answer *types.PayoutReceipt) *verdict {
+func verdictOf(v *visit, q *types.PayoutRequest, answer *types.PayoutReceipt) *verdict {
 	out := &verdict{Status: answer.Status, Claim: opensClaim(answer), Unsent: answer.Unsent, OtherCustomers: answer.OtherCustomers}
 	if answer.Unsent != nil {
 		out.Retry = v.at(answer.Unsent.RetryAt)

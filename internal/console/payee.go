@@ -10,7 +10,7 @@ func accountText(lang explain.Lang, payee string) string { return explain.Accoun
 
 // isUsual reports whether an account's origin follows from the shop's way of paying. Auditors
 // judge that for themselves.
-func (v *visit) isUsual(origin string) bool {
+func isUsual(v *visit, origin string) bool {
 	if origin != string(domain.PayeeAdded) && origin != string(domain.PayeeClaimed) || v.isAuditor() {
 		return false
 	}
@@ -20,7 +20,7 @@ func (v *visit) isUsual(origin string) bool {
 
 // unusualOrigin is an account's origin if it deserves a mark in this shop, and "" otherwise.
 func (v *visit) unusualOrigin(origin string) string {
-	if v.isUsual(origin) {
+	if isUsual(v, origin) {
 		return ""
 	}
 	return origin

@@ -16,7 +16,7 @@ import (
 
 // afterPayment ends a form of actOnPayment. An accepted code needs no confirmation, because the
 // page follows the payout from there.
-func (v *visit) afterPayment(to string) (any, error) {
+func afterPayment(v *visit, to string) (any, error) {
 	if v.action() == "confirm" {
 		return v.goOn(to)
 	}
@@ -24,7 +24,7 @@ func (v *visit) afterPayment(to string) (any, error) {
 }
 
 // actOnPayment does what the pressed button says.
-func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], error) {
+func actOnPayment(v *visit, no string) (client.Answer[types.PayoutReceipt], error) {
 	m, ctx, key := v.merchant, v.Context(), v.key("")
 	together := strings.Fields(v.PostFormValue("together"))
 	switch v.action() {
@@ -44,26 +44,26 @@ func (v *visit) actOnPayment(no string) (client.Answer[types.PayoutReceipt], err
 		return m.Resend(ctx, no, key)
 	case "cancel":
 		if len(together) > 1 {
-			return client.Answer[types.PayoutReceipt]{}, v.cancelTogether(together)
+			return client.Answer[types.PayoutReceipt]{}, cancelTogether(v, together)
 		}
 	}
 	c := confirmation{Action: v.action(), Facts: []keyValue{v.entered("payment.why", "why")}, Danger: v.action() != "approve"}
-	if err := v.confirmPayout(no, c); err != nil {
+	if err := confirmPayout(v, no, c); err != nil {
 		return client.Answer[types.PayoutReceipt]{}, err
 	}
-	return v.decidePayment(no)
+	return decidePayment(v, no)
 }
 
 // decidePayment approves, rejects or cancels a payout, as the pressed button says.
-func (v *visit) decidePayment(no string) (client.Answer[types.PayoutReceipt], error) {
+func decidePayment(v *visit, no string) (client.Answer[types.PayoutReceipt], error) {
 	ctx, key, why := v.Context(), v.key(""), v.text("why")
 	switch v.action() {
 	case "cancel":
 		return v.merchant.Cancel(ctx, no, why, key)
 	case "approve":
-		return v.decider(no).ApproveFigures(ctx, no, v.PostFormValue("shown"), why, key)
+		return decider(v, no).ApproveFigures(ctx, no, v.PostFormValue("shown"), why, key)
 	case "reject":
-		return v.decider(no).Reject(ctx, no, why, key)
+		return decider(v, no).Reject(ctx, no, why, key)
 	}
 	return client.Answer[types.PayoutReceipt]{}, v.wrong("problem.action")
 }
@@ -129,7 +129,7 @@ type stepDone struct {
 }
 
 // totalWaiting adds up those of the given payouts that still wait for their code.
-func (v *visit) totalWaiting(payouts []string) (types.Money, error) {
+func totalWaiting(v *visit, payouts []string) (types.Money, error) {
 	var amounts []types.Money
 	waiting := client.PayoutFilter{Statuses: []string{string(domain.Requested), string(domain.AwaitingSMS)}}
 	for p, err := range v.merchant.Payouts(v.Context(), waiting) {
@@ -143,17 +143,17 @@ func (v *visit) totalWaiting(payouts []string) (types.Money, error) {
 			break
 		}
 	}
-	return v.sum(amounts), nil
+	return sumAmounts(v, amounts), nil
 }
 
 // payment is what there is to see and to do about a payout.
-func (v *visit) payment(no string) (*paymentView, error) {
+func payment(v *visit, no string) (*paymentView, error) {
 	p, err := v.merchant.Payout(v.Context(), no)
 	if err != nil {
 		return nil, err
 	}
 	p.PayeeOrigin = v.unusualOrigin(p.PayeeOrigin)
-	view := &paymentView{Form: v.newForm(), Payout: p, Wait: p.Waiting, Total: p.Money, By: v.requester(&p)}
+	view := &paymentView{Form: v.newForm(), Payout: p, Wait: p.Waiting, Total: p.Money, By: requester(v, &p)}
 	if v.c.o.Demo != nil {
 		view.Inbox = v.c.o.Demo.Inbox
 	}
@@ -163,25 +163,25 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		if w.ResendAt != nil {
 			view.ResendIn = max(0, int(math.Ceil(w.ResendAt.Sub(v.c.now()).Seconds())))
 		}
-		mayApprove, mayReject, err := v.approvalRights(&p)
+		mayApprove, mayReject, err := approvalRights(v, &p)
 		if err != nil {
 			return nil, err
 		}
 		if !mayApprove {
-			view.Reserved, view.Approver = true, v.otherApprover(w, own)
+			view.Reserved, view.Approver = true, otherApprover(v, w, own)
 		}
 		if w.For == "approval" && v.panel == nil {
-			if view.History, err = v.orderHistory(&p); err != nil {
+			if view.History, err = newOrderHistory(v, &p); err != nil {
 				return nil, err
 			}
 		}
 		if w.For == "code" {
-			view.History = v.paidElsewhereOn(p.OrderNo)
+			view.History = paidElsewhereOn(v, p.OrderNo)
 		}
 		if w.Unsent != nil {
 			view.Retry = v.at(w.Unsent.RetryAt)
 		}
-		view.Check = v.approversCheck(w.Over)
+		view.Check = approversCheck(v, w.Over)
 		for _, f := range w.Over {
 			view.Over = append(view.Over, v.rule(&f))
 		}
@@ -191,7 +191,7 @@ func (v *visit) payment(no string) (*paymentView, error) {
 				view.Over = append(view.Over, v.rule(&f))
 			}
 		}
-		mine := own || v.isApprover(w) || v.caller.Role == string(domain.RoleOwner)
+		mine := own || isApprover(v, w) || v.caller.Role == string(domain.RoleOwner)
 		for _, f := range w.BlockedBy {
 			view.Blocked = append(view.Blocked, v.rule(&f))
 		}
@@ -200,25 +200,25 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		view.Confirm = w.For == "code" && !blocked && mine && v.can("confirm-payout")
 		view.Approve = (mayApprove || mayReject && !own) && !w.RequesterRemoved && v.can("approve-payout")
 		view.Several = len(w.Payouts) > 1 && !blocked // blocked payouts are cancelled one by one
-		if view.Confirm && (own || v.isApprover(w)) {
-			view.SandboxCode = v.sandboxCode(p.PayoutNo)
+		if view.Confirm && (own || isApprover(v, w)) {
+			view.SandboxCode = sandboxCode(v, p.PayoutNo)
 		}
 		if view.Several && view.Confirm {
-			if view.Total, err = v.totalWaiting(w.Payouts); err != nil {
+			if view.Total, err = totalWaiting(v, w.Payouts); err != nil {
 				return nil, err
 			}
 		}
 		view.Linked = strings.HasPrefix(w.Link, "https://")
 		view.Cancel = mine && w.For != "customer" && !view.Approve && v.can("cancel-payout")
 		if view.Approve && !hasTypedOrder(w.Over) { // the owner cannot request a payout on such an order
-			view.Less = v.payLessAddress(p.OrderNo, p.PayoutNo)
+			view.Less = payLessAddress(v, p.OrderNo, p.PayoutNo)
 		}
 	}
 	if p.Status == string(domain.Paid) && !p.Misdirected && !isDisputed(&p) {
-		view.Paid, view.Message = v.at(p.PaidAt), v.customerMessage(&p)
+		view.Paid, view.Message = v.at(p.PaidAt), customerMessage(v, &p)
 	}
 	if !view.Approve {
-		view.Interim = v.interimMessage(&p)
+		view.Interim = interimMessage(v, &p)
 	}
 	view.PayNext = own && v.open(&payPage) && v.panel == nil
 	for _, f := range domain.Each(p.HeldBack) {
@@ -228,11 +228,11 @@ func (v *visit) payment(no string) (*paymentView, error) {
 		view.Now = v.say(now)
 	}
 	if view.Now != "" {
-		v.noteBackupOutage(view)
+		noteBackupOutage(v, view)
 	}
 	switch {
 	case p.ProviderError != nil && p.ProviderError.Retrying:
-		view.Now = v.retrying(p.ProviderError)
+		view.Now = retrying(v, p.ProviderError)
 	case p.Misdirected:
 		view.Now = v.say("payment.now.misdirected")
 	case p.InDoubt:
@@ -240,8 +240,8 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	case view.Now != "" && p.UnpaidSince != nil && slices.Contains(openStates(), p.Status):
 		view.Now = v.say("payment.now.pending")
 	}
-	view.Why = v.failure(cmp.Or(p.DecidingRule, p.FailureCode), p.ProviderError)
-	if rule := v.stoppingRule(p.Rejection); rule != "" {
+	view.Why = failure(v, cmp.Or(p.DecidingRule, p.FailureCode), p.ProviderError)
+	if rule := stoppingRule(v, p.Rejection); rule != "" {
 		view.Now, view.Why = v.say("payment.now.stopped"), rule
 	} else if p.Rejection != "" {
 		view.Why = v.say("payment.rejection", "why", amounts(p.Rejection))
@@ -257,13 +257,13 @@ func (v *visit) payment(no string) (*paymentView, error) {
 	}
 
 	if v.panel != nil {
-		view.PanelResult, err = v.panelResultOf(&p)
+		view.PanelResult, err = panelResultOf(v, &p)
 	}
 	return view, err
 }
 
 // paidElsewhereOn is nil unless something was recorded on the order, perhaps since the request.
-func (v *visit) paidElsewhereOn(orderNo string) *orderHistory {
+func paidElsewhereOn(v *visit, orderNo string) *orderHistory {
 	if orderNo == "" || !v.can("get-order") {
 		return nil
 	}
@@ -271,11 +271,11 @@ func (v *visit) paidElsewhereOn(orderNo string) *orderHistory {
 	if err != nil || len(order.PaidElsewhere) == 0 { // the ledger checks the order again at the code
 		return nil
 	}
-	return &orderHistory{Elsewhere: v.elsewhereRows(order.PaidElsewhere)}
+	return &orderHistory{Elsewhere: elsewhereRows(v, order.PaidElsewhere)}
 }
 
 // failure puts into words why a payout was not paid: its provider's error, which may be nil, or else its code.
-func (v *visit) failure(code string, e *types.ProviderError) string {
+func failure(v *visit, code string, e *types.ProviderError) string {
 	switch {
 	case e != nil:
 		return capital(v.lang, railtext.Reason(string(v.lang), e.Cause, e.Code))
@@ -286,7 +286,7 @@ func (v *visit) failure(code string, e *types.ProviderError) string {
 }
 
 // retrying says what becomes of a payout that its provider refuses.
-func (v *visit) retrying(e *types.ProviderError) string {
+func retrying(v *visit, e *types.ProviderError) string {
 	until := ""
 	if at := v.at(e.RetryUntil); at != nil {
 		until = at.Text
@@ -298,7 +298,7 @@ func (v *visit) retrying(e *types.ProviderError) string {
 const byHand = "BY_HAND"
 
 // stoppingRule names the rule that rejected a payout, or returns "" if a person did.
-func (v *visit) stoppingRule(rejection string) string {
+func stoppingRule(v *visit, rejection string) string {
 	if rule := domain.Rule(rejection); slices.Contains(domain.Rules(), rule) {
 		return capital(v.lang, explain.Title(v.lang, rule))
 	}

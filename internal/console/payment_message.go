@@ -11,7 +11,7 @@ import (
 )
 
 // customerMessage tells a customer of a paid payout, or one that waits for them, in words to paste into a chat.
-func (v *visit) customerMessage(p *types.Payout) string {
+func customerMessage(v *visit, p *types.Payout) string {
 	account := ""
 	if strings.Contains(p.Payee, ":") { // not erased
 		account = accountText(v.lang, p.Payee)
@@ -20,7 +20,7 @@ func (v *visit) customerMessage(p *types.Payout) string {
 	if p.Waiting != nil {
 		name, at = "payment.message.claim", v.at(p.Waiting.Until)
 	} else if p.Promise != nil && p.Promise.Received != p.Money { // they have more than this, or paid some back
-		sentence = v.promiseSentence(p, promise.Wording{ToCustomer: true})
+		sentence = promiseSentence(v, p, promise.Wording{ToCustomer: true})
 	}
 	reason := explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel)
 	if p.Entry == "recovery" { // its time is that of the booking, and its reason may be unknown
@@ -36,7 +36,7 @@ func (v *visit) customerMessage(p *types.Payout) string {
 }
 
 // interimMessage tells a customer of a payout that waits or has failed. It is "" where nobody knows what they have.
-func (v *visit) interimMessage(p *types.Payout) string {
+func interimMessage(v *visit, p *types.Payout) string {
 	var name string
 	switch domain.PayoutState(p.Status) {
 	case domain.AwaitingApproval:
@@ -62,7 +62,7 @@ func (v *visit) interimMessage(p *types.Payout) string {
 }
 
 // promiseSentence says what a payout's customer was promised and has received. It is "" for a refused request.
-func (v *visit) promiseSentence(p *types.Payout, w promise.Wording) string {
+func promiseSentence(v *visit, p *types.Payout, w promise.Wording) string {
 	if p.Promise == nil {
 		return ""
 	}

@@ -20,7 +20,7 @@ const peoplePath = "/platform/people"
 var peopleHandler = handler{
 	of: &peoplePage, actions: []string{"invite", "renew", "reset", "remove"},
 	get:  showPeople,
-	post: func(v *visit) (any, error) { return v.orShow(showPeople)(v.actOnPeople()) },
+	post: func(v *visit) (any, error) { return orShow(v, showPeople)(actOnPeople(v)) },
 }
 
 // credentialsShown is the size of a page of logins or tokens.
@@ -43,13 +43,13 @@ type memberRow struct {
 	Last    bool // the only administrator, who cannot be removed
 }
 
-func (v *visit) memberRow(m types.Member) memberRow {
+func newMemberRow(v *visit, m types.Member) memberRow {
 	given, _ := domain.ParseCredential(m.Credential)
-	return memberRow{Member: m, Shop: v.merchantName(m.Merchant), Given: given, Value: roleValue(m.Membership), Invited: v.at(m.InvitedUntil)}
+	return memberRow{Member: m, Shop: merchantName(v, m.Merchant), Given: given, Value: roleValue(m.Membership), Invited: v.at(m.InvitedUntil)}
 }
 
 // merchantName is the name of a merchant that the page knows, and otherwise its ID.
-func (v *visit) merchantName(id string) string {
+func merchantName(v *visit, id string) string {
 	if id != "" && id == v.merchant.ID() && v.about.Profile.Name != "" {
 		return v.about.Profile.Name
 	}
@@ -91,7 +91,7 @@ func showPeople(v *visit) (any, error) {
 	})
 	members, view.Pager = pageOf(v, members)
 	for _, m := range members {
-		row := v.memberRow(m)
+		row := newMemberRow(v, m)
 		row.Last = admins == 1 && isAdministrator(m)
 		view.Members = append(view.Members, row)
 	}
@@ -102,38 +102,38 @@ func isAdministrator(m types.Member) bool {
 	return m.Role == string(domain.RolePlatform) && m.User != ""
 }
 
-func (v *visit) actOnPeople() (any, error) {
+func actOnPeople(v *visit) (any, error) {
 	const back = Root + peoplePath
 	switch v.action() {
 	case "invite":
-		m := v.typedMembership()
+		m := typedMembership(v)
 		if m.Role == string(domain.RoleOwner) && m.Merchant == "" {
 			return nil, v.wrongField("of", "people.merchant.needed")
 		}
 		if m.Role == string(domain.RolePlatform) && m.Merchant != "" {
 			return nil, v.wrongField("of", "people.merchant.none")
 		}
-		result, err := v.invite(m, back)
-		return result, v.membershipError(m, err)
+		result, err := invite(v, m, back)
+		return result, membershipError(v, m, err)
 	case "renew":
-		return v.invite(roleIn(v.PostFormValue("member")), back)
+		return invite(v, roleIn(v.PostFormValue("member")), back)
 	case "reset":
 		link, err := v.api.ResetPassword(v.Context(), v.PostFormValue("user"))
 		if err != nil {
 			return nil, err
 		}
-		return v.showLink(link, back)
+		return showLink(v, link, back)
 	}
-	return v.removeMember(roleIn(v.PostFormValue("member")), back)
+	return removeMember(v, roleIn(v.PostFormValue("member")), back)
 }
 
 // typedMembership reads the template "membership".
-func (v *visit) typedMembership() types.Membership {
+func typedMembership(v *visit) types.Membership {
 	return types.Membership{Role: v.PostFormValue("role"), Merchant: strings.TrimSpace(v.PostFormValue("of")), Account: strings.TrimSpace(v.PostFormValue("account"))}
 }
 
 // membershipError says which merchant or account of a role does not exist.
-func (v *visit) membershipError(m types.Membership, err error) error {
+func membershipError(v *visit, m types.Membership, err error) error {
 	switch unknown := m.Account != "" && rejectsField(err, "account"); {
 	case problemCode(err) == "NOT_FOUND":
 		return v.wrongField("of", "choose.unknown", "merchant", m.Merchant)
@@ -146,8 +146,8 @@ func (v *visit) membershipError(m types.Membership, err error) error {
 }
 
 // invite creates a link for a role and shows it.
-func (v *visit) invite(m types.Membership, back string) (any, error) {
-	if err := v.confirmNewOwner(m); err != nil {
+func invite(v *visit, m types.Membership, back string) (any, error) {
+	if err := confirmNewOwner(v, m); err != nil {
 		return nil, err
 	}
 	invite := v.api.InviteMember
@@ -158,11 +158,11 @@ func (v *visit) invite(m types.Membership, back string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return v.showLink(link, back)
+	return showLink(v, link, back)
 }
 
-func (v *visit) removeMember(m types.Membership, back string) (any, error) {
-	if err := v.confirm(confirmation{Action: "remove_login", Facts: v.factsOf(m), Remaining: v.remainingOf(m), Danger: true}); err != nil {
+func removeMember(v *visit, m types.Membership, back string) (any, error) {
+	if err := v.confirm(confirmation{Action: "remove_login", Facts: factsOf(v, m), Remaining: remainingOf(v, m), Danger: true}); err != nil {
 		return nil, err
 	}
 	remove := v.api.RemoveMember
@@ -176,7 +176,7 @@ func (v *visit) removeMember(m types.Membership, back string) (any, error) {
 }
 
 // remainingOf lists what would outlast a role.
-func (v *visit) remainingOf(m types.Membership) []types.Remaining {
+func remainingOf(v *visit, m types.Membership) []types.Remaining {
 	if !v.can("list-members") { // the server stores no logins
 		return nil
 	}
@@ -186,18 +186,18 @@ func (v *visit) remainingOf(m types.Membership) []types.Remaining {
 		list = api.Merchant(m.Merchant).Members
 	}
 	all, err := list(v.Context(), client.Leaving(m.Role+"/"+m.Account))
-	return v.orUnknown(all.Remaining, err)
+	return orUnknown(v, all.Remaining, err)
 }
 
 // orUnknown lets a removal go on if what remains cannot be listed.
-func (v *visit) orUnknown(left []types.Remaining, err error) []types.Remaining {
+func orUnknown(v *visit, left []types.Remaining, err error) []types.Remaining {
 	if err != nil {
 		return []types.Remaining{{Note: v.say("remaining.unknown")}}
 	}
 	return left
 }
 
-func (v *visit) factsOf(m types.Membership) []keyValue {
+func factsOf(v *visit, m types.Membership) []keyValue {
 	shop := m.Merchant
 	if shop != "" {
 		shop, _ = merchantProfiles{}.visit(v, shop)
@@ -219,10 +219,10 @@ type secretView struct {
 
 func (s *secretView) title(v *visit) string { return v.say("secret." + s.Kind + ".title") }
 
-func (v *visit) showLink(link types.Invitation, back string) (_ any, err error) {
+func showLink(v *visit, link types.Invitation, back string) (_ any, err error) {
 	view := &secretView{Kind: "reset", Secret: originOf(v.Request) + link.Path, Facts: []keyValue{{v.say("login.name"), link.User}}, Expires: v.at(&link.ExpiresAt), Back: back}
 	if link.Grants != nil {
-		view.Kind, view.Facts = "invitation", v.factsOf(*link.Grants)
+		view.Kind, view.Facts = "invitation", factsOf(v, *link.Grants)
 		view.Notes = domain.Each(link.Notes)
 	}
 	if link.Administrator {

@@ -18,7 +18,7 @@ import (
 var platformHandler = handler{
 	of: &platformPage, actions: []string{"register"},
 	get:  showPlatform,
-	post: func(v *visit) (any, error) { return v.orShow(showPlatform)(v.register()) },
+	post: func(v *visit) (any, error) { return orShow(v, showPlatform)(register(v)) },
 }
 
 const (
@@ -62,7 +62,7 @@ func showPlatform(v *visit) (any, error) {
 	}
 	view.Pager, view.OwnShops = v.newPager(list.Next), v.runsOwnShops()
 	if v.can("put-merchant") {
-		view.Profile, err = v.profileForm(types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", SelfAfterSales: true, WalletOpen: true})
+		view.Profile, err = newProfileForm(v, types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", SelfAfterSales: true, WalletOpen: true})
 	}
 	return view, err
 }
@@ -84,9 +84,9 @@ type profileForm struct {
 // builtinChoice stands for the built-in policy of the currency that is typed beside it.
 const builtinChoice = "builtin"
 
-// profileForm offers the codes that are built in or that a policy names, and those that the
+// newProfileForm offers the codes that are built in or that a policy names, and those that the
 // profile has already: saving the form must not change them.
-func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error) {
+func newProfileForm(v *visit, profile types.MerchantProfile) (*profileForm, error) {
 	all, err := v.api.Policies(v.Context())
 	if err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ func (v *visit) profileForm(profile types.MerchantProfile) (*profileForm, error)
 }
 
 // profileTyped is what a form says of a merchant.
-func (v *visit) profileTyped() types.MerchantProfile {
+func profileTyped(v *visit) types.MerchantProfile {
 	text := func(name string) string { return strings.TrimSpace(v.PostFormValue(name)) }
 	return types.MerchantProfile{
 		Name: text("name"), Mode: text("mode"), EntityType: text("entity_type"), Zone: text("zone"), Currency: strings.ToUpper(text("currency")), Policy: text("policy"),
@@ -125,9 +125,9 @@ func (v *visit) profileTyped() types.MerchantProfile {
 }
 
 // register adds a merchant, and shows the link that invites its owner.
-func (v *visit) register() (any, error) {
-	id, profile := v.text("id"), v.profileTyped()
-	warning, err := v.ownershipWarning(v.text("own") != "")
+func register(v *visit) (any, error) {
+	id, profile := v.text("id"), profileTyped(v)
+	warning, err := ownershipWarning(v, v.text("own") != "")
 	if err != nil {
 		return nil, err
 	}
@@ -146,18 +146,18 @@ func (v *visit) register() (any, error) {
 		return nil, err
 	}
 	if v.text("own") != "" {
-		return v.takeShop(id, profile.Policy)
+		return takeShop(v, id, profile.Policy)
 	}
 	if !v.can("invite-member") { // this server has no logins
 		return v.goTo(shopsPath + escape(id))
 	}
-	return v.inviteOwner(id)
+	return inviteOwner(v, id)
 }
 
 // takeShop makes the administrator the owner of a new merchant. It leads to the agreement, or to the set-up if
 // there is no policy yet.
-func (v *visit) takeShop(id, policyName string) (any, error) {
-	if _, err := v.asOwner(id); err != nil {
+func takeShop(v *visit, id, policyName string) (any, error) {
+	if _, err := asOwner(v, id); err != nil {
 		return nil, err
 	}
 	if _, err := v.api.Policy(v.Context(), policyName); client.IsNotFound(err) {
@@ -166,11 +166,11 @@ func (v *visit) takeShop(id, policyName string) (any, error) {
 	return v.goTo(withMerchant(Root+"/service", id))
 }
 
-func (v *visit) inviteOwner(merchant string) (any, error) {
+func inviteOwner(v *visit, merchant string) (any, error) {
 	about, err := v.api.Merchant(merchant).Get(v.Context())
 	if err != nil {
 		return nil, err
 	}
 	v.turnTo(about)
-	return v.invite(types.Membership{Role: string(domain.RoleOwner), Merchant: merchant}, shopsPath+escape(merchant))
+	return invite(v, types.Membership{Role: string(domain.RoleOwner), Merchant: merchant}, shopsPath+escape(merchant))
 }

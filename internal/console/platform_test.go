@@ -139,17 +139,17 @@ func TestMerchantLeavesInTheConsole(t *testing.T) {
 	s := &formSite{site: newSite(t)}
 	platform, owner := s.as(apitest.Platform), s.as(apitest.Owner)
 	again := []string{"id", "m1", "name", "Other", "owner", "boss", "phone", "13800138002", "zone", "Asia/Shanghai", "currency", "CNY", "policy", "standard"}
-	platform.confirmed(platform.press("/console/platform", "register", again...)).has(t, english("advice.MERCHANT_EXISTS"))
+	platform.confirmed(press(platform, "/console/platform", "register", again...)).has(t, english("advice.MERCHANT_EXISTS"))
 
 	receipt, err := s.owner().RequestPayout(t.Context(), types.PayoutRequest{OrderNo: "o1", Reason: "shipping", Money: types.Money{Amount: "5.00", Currency: "CNY"}})
 	s.must(nil, err)
-	asked := owner.press("/console/service", "close")
+	asked := press(owner, "/console/service", "close")
 	asked.has(t, "Open payouts: 1 (")
 	owner.confirmed(asked)
-	platform.press("/console/wallet?merchant=m1", "debit", "amount", "1000.00", "reference", "all").has(t, "Unpaid customers: 1 (")
+	press(platform, "/console/wallet?merchant=m1", "debit", "amount", "1000.00", "reference", "all").has(t, "Unpaid customers: 1 (")
 	platform.get("/console/platform/queues").has(t, receipt.Value.PayoutNo, english("platform.state.closed"))
 	platform.get("/console/records/"+receipt.Value.PayoutNo+"?merchant=m1").has(t, english("leaving.pay"))
-	platform.confirmed(platform.press(shopsPath+"m1", "change_owner", "id", "sun", "phone", "13600136000")).has(t, joinPath)
+	platform.confirmed(press(platform, shopsPath+"m1", "change_owner", "id", "sun", "phone", "13600136000")).has(t, joinPath)
 	platform.get(shopsPath+"m1").has(t, "<dd>sun · 136****6000")
 	platform.get("/console/records/"+receipt.Value.PayoutNo+"?merchant=m1").has(t, "boss")
 }

@@ -19,7 +19,7 @@ var policiesHandler = handler{
 	actions: draftActions,
 	get:     func(v *visit) (any, error) { return showPolicies(v, nil) },
 	post: func(v *visit) (any, error) {
-		return v.publish(func(d *draft) (any, error) { return showPolicies(v, d) })
+		return publish(v, func(d *draft) (any, error) { return showPolicies(v, d) })
 	},
 }
 
@@ -30,9 +30,9 @@ var policyHandler = handler{
 	get:     func(v *visit) (any, error) { return showPolicy(v, nil) },
 	post: func(v *visit) (any, error) {
 		if edit := policyEdits[v.action()]; edit != nil {
-			return v.orShow(func(v *visit) (any, error) { return showPolicy(v, nil) })(v.editPolicy(v.PathValue("policy"), edit))
+			return orShow(v, func(v *visit) (any, error) { return showPolicy(v, nil) })(editPolicy(v, v.PathValue("policy"), edit))
 		}
-		return v.publish(func(d *draft) (any, error) { return showPolicy(v, d) })
+		return publish(v, func(d *draft) (any, error) { return showPolicy(v, d) })
 	},
 }
 
@@ -97,8 +97,8 @@ type draft struct {
 	Changes  []policy.Change
 }
 
-func (v *visit) versionRow(p types.PolicyVersion) versionRow {
-	return versionRow{PolicyVersion: p, At: v.at(p.PublishedAt), By: v.who(p.PublishedBy), Href: policiesPath + escape(p.Name)}
+func newVersionRow(v *visit, p types.PolicyVersion) versionRow {
+	return versionRow{PolicyVersion: p, At: v.at(p.PublishedAt), By: who(v, p.PublishedBy), Href: policiesPath + escape(p.Name)}
 }
 
 func showPolicies(v *visit, d *draft) (any, error) {
@@ -108,14 +108,14 @@ func showPolicies(v *visit, d *draft) (any, error) {
 	}
 	view := &policiesView{Draft: d}
 	for _, p := range all.Policies {
-		view.Policies = append(view.Policies, v.versionRow(p))
+		view.Policies = append(view.Policies, newVersionRow(v, p))
 	}
 	if d == nil && v.can("publish-policy") {
 		name := "standard"
 		if len(all.Policies) > 0 {
 			name = ""
 		}
-		template := defaults.BuiltinPolicy(v.shopCurrency(""))
+		template := defaults.BuiltinPolicy(shopCurrency(v, ""))
 		view.Draft = &draft{Form: v.newForm(), Text: string(policy.Format(name, template))}
 	}
 	return view, nil
@@ -127,14 +127,14 @@ func showPolicy(v *visit, d *draft) (any, error) {
 		return nil, err
 	}
 	view := &policyView{Name: all.Policies[0].Name, OwnShops: v.runsOwnShops(), SingleShop: v.isSingleShop(), Draft: d}
-	view.Shops, err = v.ownShopsUnder(view.Name)
+	view.Shops, err = ownShopsUnder(v, view.Name)
 	if err != nil {
 		return nil, err
 	}
 	is, was := chosenVersions(v, all.Policies)
 	view.compares = v.URL.Query().Has("version")
 	for i, p := range all.Policies {
-		row := v.versionRow(p)
+		row := newVersionRow(v, p)
 		row.Href += "?version=" + strconv.Itoa(p.Version)
 		row.Here = i == is
 		view.Versions = append(view.Versions, row)
@@ -149,15 +149,15 @@ func showPolicy(v *visit, d *draft) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		view.Was, view.Changes = all.Policies[was].Version, v.policyChanges(before, now)
+		view.Was, view.Changes = all.Policies[was].Version, policyChanges(v, before, now)
 	}
-	view.Values = v.values(&now)
+	view.Values = values(v, &now)
 	if v.can("publish-policy") {
 		latest, err := policyIn(&all.Policies[0])
 		if err != nil {
 			return nil, err
 		}
-		view.Forms = v.policyForms(&latest)
+		view.Forms = newPolicyForms(v, &latest)
 		view.Draft = cmp.Or(d, &draft{Form: v.newForm(), Text: string(policy.Format(view.Name, latest)), Edits: true})
 	}
 	return view, nil
@@ -171,7 +171,7 @@ var codesIn = map[string]explain.Kind{
 }
 
 // values are the lines of a policy, in words: what changes from one that says nothing.
-func (v *visit) values(p *domain.Policy) (lines []keyValue) {
+func values(v *visit, p *domain.Policy) (lines []keyValue) {
 	for _, c := range policy.Diff(string(v.lang), domain.Policy{}, *p) {
 		line := keyValue{c.Key, strings.Trim(c.Is, `"`)}
 		codes := strings.Split(line.Value, ", ")
@@ -218,7 +218,7 @@ func chosenVersions(v *visit, all []types.PolicyVersion) (is, was int) {
 
 // publish reads the document of a form, and publishes it or tells what it would change. show
 // shows the page again with it.
-func (v *visit) publish(show func(*draft) (any, error)) (any, error) {
+func publish(v *visit, show func(*draft) (any, error)) (any, error) {
 	e, err := v.edit()
 	if err != nil {
 		return nil, err
@@ -226,18 +226,18 @@ func (v *visit) publish(show func(*draft) (any, error)) (any, error) {
 	d := &draft{Form: v.newForm(), Text: strings.ReplaceAll(e.form.PostFormValue("document"), "\r\n", "\n"), Checked: true, Edits: v.PathValue("policy") != ""}
 	name, p, mistakes := policy.Parse("", []byte(d.Text))
 	for _, m := range mistakes {
-		d.Mistakes = append(d.Mistakes, v.policyError(m))
+		d.Mistakes = append(d.Mistakes, policyError(v, m))
 	}
 	if len(mistakes) > 0 {
 		return show(d)
 	}
 	d.Name = name
-	err = v.compareDraft(d, p)
+	err = compareDraft(v, d, p)
 	if name == v.PathValue("policy") && e.overtaken("document") && len(d.Changes) > 0 { // it would undo the versions in between
 		err = cmp.Or(err, errStaleForm())
 	}
 	if err == nil && d.Mistakes == nil && v.action() == "publish" {
-		if err = v.publishDraft(d, p); err == nil {
+		if err = publishDraft(v, d, p); err == nil {
 			return v.goTo(policiesPath + escape(name))
 		}
 	}
@@ -246,7 +246,7 @@ func (v *visit) publish(show func(*draft) (any, error)) (any, error) {
 }
 
 // compareDraft notes what p would change in the published policy of the same name.
-func (v *visit) compareDraft(d *draft, p domain.Policy) error {
+func compareDraft(v *visit, d *draft, p domain.Policy) error {
 	published, err := v.api.Policy(v.Context(), d.Name)
 	if client.IsNotFound(err) {
 		return nil
@@ -255,7 +255,7 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 		return err
 	}
 	now, err := policyIn(&published)
-	d.Against, d.Changes = published.Version, v.policyChanges(now, p)
+	d.Against, d.Changes = published.Version, policyChanges(v, now, p)
 	if d.Text == "" { // a form's edit omits nothing
 		return err
 	}
@@ -266,16 +266,16 @@ func (v *visit) compareDraft(d *draft, p domain.Policy) error {
 	return err
 }
 
-func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
+func publishDraft(v *visit, d *draft, p domain.Policy) (err error) {
 	c := confirmation{Action: "publish", Facts: []keyValue{v.fact("policy", d.Name)}, Changes: d.Changes}
 	if v.runsOwnShops() && v.action() != "publish" {
-		shops, err := v.ownShopsUnder(d.Name)
+		shops, err := ownShopsUnder(v, d.Name)
 		if err != nil {
 			return err
 		}
 		c = confirmation{Action: "save_limits", Facts: []keyValue{{v.say("limits.shops"), shops}}, Changes: d.Changes, Everywhere: true}
 	} else if !v.oneShop() {
-		c.Facts = append(c.Facts, keyValue{v.say("limits.shops"), v.merchantsUnder(d.Name)})
+		c.Facts = append(c.Facts, keyValue{v.say("limits.shops"), merchantsUnder(v, d.Name)})
 	}
 	written := policy.CompleteJSON(p)
 	if v.action() == "publish" { // the forms change a policy that is in use, and know its states and currency
@@ -296,7 +296,7 @@ func (v *visit) publishDraft(d *draft, p domain.Policy) (err error) {
 const merchantsNamed = 10
 
 // merchantsUnder names the merchants that a change of a policy reaches.
-func (v *visit) merchantsUnder(policy string) string {
+func merchantsUnder(v *visit, policy string) string {
 	var names []string
 	for m, err := range v.api.Merchants(v.Context()) {
 		switch {

@@ -12,7 +12,7 @@ import (
 
 // policyError describes a validation error in a policy document. The parser's messages are
 // in English, so other languages get the line, the key and the values that the key accepts.
-func (v *visit) policyError(m policy.Mistake) string {
+func policyError(v *visit, m policy.Mistake) string {
 	if v.lang == explain.English {
 		return strings.TrimPrefix(m.String(), ":")
 	}
@@ -20,7 +20,7 @@ func (v *visit) policyError(m policy.Mistake) string {
 	if end := strings.IndexAny(key, " :."); end >= 0 {
 		key = key[:end]
 	}
-	expected := v.expectedValue(key)
+	expected := expectedValue(v, key)
 	if expected == "" {
 		return v.say("policy.invalid.line", "line", m.Line)
 	}
@@ -28,7 +28,7 @@ func (v *visit) policyError(m policy.Mistake) string {
 }
 
 // expectedValue describes the valid values of a policy key; "" for an unknown key.
-func (v *visit) expectedValue(key string) string {
+func expectedValue(v *visit, key string) string {
 	switch key {
 	case "name":
 		return v.say("policy.expected.text")

@@ -12,7 +12,7 @@ import (
 
 // policyEdits are the forms of a policy's page, by action. Each changes only its own keys.
 var policyEdits = map[string]func(*visit, *domain.Policy) error{
-	"limits": (*visit).setLimits, "reasons": (*visit).setReasons, "payee": (*visit).setPayeeSource, "eligibility": (*visit).setEligibility,
+	"limits": setLimits, "reasons": setReasons, "payee": setPayeeSource, "eligibility": setEligibility,
 }
 
 // policyForms are their values, from the policy's latest version.
@@ -48,29 +48,29 @@ func (s standingField) Value() string {
 	return ""
 }
 
-func (v *visit) policyForms(p *domain.Policy) *policyForms {
+func newPolicyForms(v *visit, p *domain.Policy) *policyForms {
 	sources := setMember(domain.PayeeSources(), linksByPlatform, !v.oneShop() || sourceOf(p) == linksByPlatform)
-	return &policyForms{p, v.newForm(), v.limitsForm(p), v.reasonFields(p), standingFields(p), sources, sourceOf(p)}
+	return &policyForms{p, v.newForm(), newLimitsForm(v, p), reasonFields(v, p), standingFields(p), sources, sourceOf(p)}
 }
 
 // editPolicy publishes the next version of a policy, after a confirmation of the changes, and returns to the page.
-func (v *visit) editPolicy(name string, change func(*visit, *domain.Policy) error) (any, error) {
+func editPolicy(v *visit, name string, change func(*visit, *domain.Policy) error) (any, error) {
 	latest, err := v.api.Policy(v.Context(), name)
 	if err != nil {
 		return nil, err
 	}
 	p, err := policyIn(&latest)
 	if err == nil {
-		err = v.applyEdit(&p, change)
+		err = applyEdit(v, &p, change)
 	}
 	d := &draft{Name: latest.Name}
 	if err == nil {
-		err = v.compareDraft(d, p)
+		err = compareDraft(v, d, p)
 	}
 	if err != nil {
 		return nil, err
 	}
-	err = v.publishDraft(d, p)
+	err = publishDraft(v, d, p)
 	if err != nil {
 		return nil, err
 	}
@@ -78,10 +78,10 @@ func (v *visit) editPolicy(name string, change func(*visit, *domain.Policy) erro
 }
 
 // applyEdit makes the changes of the submitted form in p.
-func (v *visit) applyEdit(p *domain.Policy, change func(*visit, *domain.Policy) error) (err error) {
+func applyEdit(v *visit, p *domain.Policy, change func(*visit, *domain.Policy) error) (err error) {
 	var e *edit
 	if v.action() == "limits" { // an agent's page has only the limits below its quota, which vary
-		e, err = v.editIn("limits", v.limitsForm(p))
+		e, err = v.editIn("limits", newLimitsForm(v, p))
 	} else {
 		e, err = v.edit()
 	}
@@ -110,7 +110,7 @@ func setMember[T comparable](list []T, code T, member bool) []T {
 	return append(list, code)
 }
 
-func (v *visit) reasonFields(p *domain.Policy) (all []reasonField) {
+func reasonFields(v *visit, p *domain.Policy) (all []reasonField) {
 	for _, code := range distinct(p.ReasonsAllowed, importer.Reasons, slices.Sorted(maps.Keys(p.ReasonLabels)), p.ReasonsDenied) {
 		allowed := (len(p.ReasonsAllowed) == 0 || slices.Contains(p.ReasonsAllowed, code)) && !slices.Contains(p.ReasonsDenied, code)
 		all = append(all, reasonField{code, capital(v.lang, explain.ReasonLabel(v.lang, code, p.ReasonLabels[code])), allowed})
@@ -120,8 +120,8 @@ func (v *visit) reasonFields(p *domain.Policy) (all []reasonField) {
 
 // setReasons renames reasons, turns them on and off, and adds one. A reason that is off keeps its
 // label, and stays in the form.
-func (v *visit) setReasons(p *domain.Policy) error {
-	fields, allowed, listed := v.reasonFields(p), v.PostForm["reason"], len(p.ReasonsAllowed) > 0
+func setReasons(v *visit, p *domain.Policy) error {
+	fields, allowed, listed := reasonFields(v, p), v.PostForm["reason"], len(p.ReasonsAllowed) > 0
 	if p.ReasonLabels == nil {
 		p.ReasonLabels = map[string]string{}
 	}
@@ -169,7 +169,7 @@ func sourceOf(p *domain.Policy) string {
 
 // setPayeeSource also settles who sends claim links. A change away from links leaves that as it is,
 // because some may still have to be sent.
-func (v *visit) setPayeeSource(p *domain.Policy) error {
+func setPayeeSource(v *visit, p *domain.Policy) error {
 	switch source := v.PostFormValue("payee_source"); {
 	case source == sourceOf(p):
 	case source == domain.PayeeSourceClaim && p.PayeeNotOnOrder == domain.PayeeForbid:
@@ -192,7 +192,7 @@ func standingFields(p *domain.Policy) (all []standingField) {
 	return all
 }
 
-func (v *visit) setEligibility(p *domain.Policy) error {
+func setEligibility(v *visit, p *domain.Policy) error {
 	for _, f := range standingFields(p) {
 		if name := f.Kind + "." + f.Code; v.PostForm.Has(name) && v.text(name) != f.Value() {
 			*f.eligible = setMember(*f.eligible, f.Code, v.text(name) == "eligible")

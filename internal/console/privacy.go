@@ -17,9 +17,9 @@ var privacyHandler = handler{
 	post: func(v *visit) (any, error) {
 		switch v.action() {
 		case "export":
-			return v.orShow(showPrivacy)(v.exportPerson())
+			return orShow(v, showPrivacy)(exportPerson(v))
 		case "erase":
-			return v.orShow(showPrivacy)(v.erasePerson())
+			return orShow(v, showPrivacy)(erasePerson(v))
 		}
 		return showPrivacy(v)
 	},
@@ -35,7 +35,7 @@ type privacyView struct {
 }
 
 // personQuery is whom the form names, and at which merchants.
-func (v *visit) personQuery() (client.Merchant, types.PersonQuery) {
+func personQuery(v *visit) (client.Merchant, types.PersonQuery) {
 	q := types.PersonQuery{Account: v.text("person"), Kind: v.text("account_kind")}
 	if v.text("all") != "" {
 		return v.scope(), q
@@ -44,7 +44,7 @@ func (v *visit) personQuery() (client.Merchant, types.PersonQuery) {
 }
 
 func showPrivacy(v *visit) (any, error) {
-	scope, q := v.personQuery()
+	scope, q := personQuery(v)
 	view := &privacyView{Form: v.newForm(), Query: q, Kinds: []string{"customer", "payee", "phone"}, Unbound: v.caller.Merchant == "", All: v.text("all") != ""}
 	if q.Account == "" || v.text(formField) == "find" && v.action() != "find" {
 		return view, nil
@@ -56,8 +56,8 @@ func showPrivacy(v *visit) (any, error) {
 	return view, err
 }
 
-func (v *visit) exportPerson() (any, error) {
-	scope, q := v.personQuery()
+func exportPerson(v *visit) (any, error) {
+	scope, q := personQuery(v)
 	data, err := scope.ExportPerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")})
 	if err != nil {
 		return nil, err
@@ -66,11 +66,11 @@ func (v *visit) exportPerson() (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return v.sendFile("personal-data.json", "application/json", file)
+	return sendFile(v, "personal-data.json", "application/json", file)
 }
 
-func (v *visit) erasePerson() (any, error) {
-	scope, q := v.personQuery()
+func erasePerson(v *visit) (any, error) {
+	scope, q := personQuery(v)
 	p, err := scope.FindPerson(v.Context(), q)
 	if err != nil {
 		return nil, err

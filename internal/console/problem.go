@@ -95,7 +95,7 @@ func (v *visit) problem(err error) *problemBox {
 	case p.Status >= http.StatusInternalServerError:
 		box.Title, box.Detail = v.say("problem.fault"), v.say("problem.fault.detail")
 	default:
-		box.Title, box.Detail = v.rejection(p)
+		box.Title, box.Detail = newRejection(v, p)
 		if v.lang == explain.English { // the API's own messages are more precise, but never translated
 			box.Notes = apiMessages(p)
 		}
@@ -115,8 +115,8 @@ var rejectionTexts = map[string]string{
 	"IDEMPOTENCY_KEY_REUSED": "problem.stale", "CHANGED_MEANWHILE": "problem.stale", "CURSOR_INVALID": "problem.stale",
 }
 
-// rejection describes a client error from its code, status and fields, in the user's language.
-func (v *visit) rejection(p *types.Problem) (title, detail string) {
+// newRejection describes a client error from its code, status and fields, in the user's language.
+func newRejection(v *visit, p *types.Problem) (title, detail string) {
 	name := "problem.wrong"
 	switch {
 	case rejectionTexts[p.Code] != "":

@@ -57,13 +57,13 @@ func showQueues(v *visit) (any, error) {
 		}
 		list := queue{Kind: kind}
 		if kind == "break" && page.Cursor == "" {
-			if list.Rows, err = v.unassignedBreaks(); err != nil {
+			if list.Rows, err = unassignedBreaks(v); err != nil {
 				return nil, err
 			}
 		}
 		for _, t := range found.Tasks {
 			_, there := profiles.visit(v, t.Merchant)
-			list.Rows = append(list.Rows, there.queueRow(t))
+			list.Rows = append(list.Rows, newQueueRow(there, t))
 		}
 		if view.Single {
 			view.Pager = v.newPager(found.Next)
@@ -75,10 +75,10 @@ func showQueues(v *visit) (any, error) {
 	return view, nil
 }
 
-func (v *visit) queueRow(t types.QueuedTask) queueRow {
+func newQueueRow(v *visit, t types.QueuedTask) queueRow {
 	row := queueRow{QueuedTask: t, Href: Root + "/records/" + escape(t.PayoutNo), Since: v.at(t.Since), Until: v.at(t.Until)}
 	if t.By != "" {
-		row.Detail = v.who(t.By)
+		row.Detail = who(v, t.By)
 	}
 	switch {
 	case t.Kind == "break":
@@ -91,7 +91,7 @@ func (v *visit) queueRow(t types.QueuedTask) queueRow {
 }
 
 // unassignedBreaks are transactions at a rail that match no merchant's payout.
-func (v *visit) unassignedBreaks() (rows []queueRow, err error) {
+func unassignedBreaks(v *visit) (rows []queueRow, err error) {
 	recovery, err := v.api.Recovery(v.Context())
 	for _, b := range recovery.Breaks[:min(len(recovery.Breaks), queuePageSize)] {
 		rows = append(rows, queueRow{QueuedTask: types.QueuedTask{Task: types.Task{ID: b.Break, Money: b.Money}}, Href: Root + financePage.path, Detail: b.Rail + " · " + b.Reference})

@@ -7,7 +7,7 @@ import (
 
 // checkQuotaOrder rejects a limit that can never be reached because that of a longer period is
 // lower. The API accepts such a quota, but in a form it is nearly always a typing error.
-func (v *visit) checkQuotaOrder(q *types.QuotaPut) error {
+func checkQuotaOrder(v *visit, q *types.QuotaPut) error {
 	limits := []struct {
 		field, label string
 		amount       *types.Money

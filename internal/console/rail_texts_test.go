@@ -47,7 +47,7 @@ func TestChineseHistoryHasNoEnglishAdvice(t *testing.T) {
 		event := domain.PayoutFailed{Rail: "alipay", Code: "PAYEE_NOT_EXIST", Why: why, Cause: domain.CausePayee}
 		for lang, want := range map[explain.Lang]string{explain.English: why, "zh-Hans": chinese} {
 			v := &visit{lang: lang}
-			if got := v.withoutCodes(explain.FactsOf(event, actor), event, actor).Why; got != want {
+			if got := withoutCodes(v, explain.FactsOf(event, actor), event, actor).Why; got != want {
 				t.Errorf("%s: got %q, want %q", lang, got, want)
 			}
 		}

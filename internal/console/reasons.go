@@ -33,17 +33,17 @@ func (v *visit) nextPolicy() (*domain.Policy, error) {
 	return v.deciding, nil
 }
 
-// reason is the label of a reason code under the merchant's policy. On a page about all merchants, it is
+// reasonName is the label of a reason code under the merchant's policy. On a page about all merchants, it is
 // the label that their policies agree on.
-func (v *visit) reason(code string) string {
+func reasonName(v *visit, code string) string {
 	if v.reasonLabels == nil {
-		v.reasonLabels = v.fetchReasonLabels()
+		v.reasonLabels = fetchReasonLabels(v)
 	}
 	return reasonLabel(v.lang, code, v.reasonLabels[code])
 }
 
 // fetchReasonLabels ignores errors: the catalog's label is better than no page.
-func (v *visit) fetchReasonLabels() map[string]string {
+func fetchReasonLabels(v *visit) map[string]string {
 	labels := map[string]string{}
 	if v.merchant.ID() != "" {
 		if p, err := v.nextPolicy(); err == nil {
@@ -76,15 +76,15 @@ func reasonLabel(lang explain.Lang, code, policyLabel string) string {
 // reasonOption is a reason in a form.
 type reasonOption struct{ Code, Label string }
 
-func (v *visit) reasonOptions(codes []string) (all []reasonOption) {
+func reasonOptions(v *visit, codes []string) (all []reasonOption) {
 	for _, code := range codes {
-		all = append(all, reasonOption{code, v.reason(code)})
+		all = append(all, reasonOption{code, reasonName(v, code)})
 	}
 	return all
 }
 
 // allowedReasons are the codes that the merchant's policy accepts.
-func (v *visit) allowedReasons() ([]string, error) {
+func allowedReasons(v *visit) ([]string, error) {
 	policy, err := v.nextPolicy()
 	if err != nil {
 		return nil, err
@@ -96,7 +96,7 @@ func (v *visit) allowedReasons() ([]string, error) {
 var reasonCode = regexp.MustCompile(`[\w.-]+`)
 
 // policyChanges is policy.Diff with reasons named by their labels.
-func (v *visit) policyChanges(was, is domain.Policy) []policy.Change {
+func policyChanges(v *visit, was, is domain.Policy) []policy.Change {
 	codes := slices.Concat(was.ReasonsAllowed, was.ReasonsDenied, is.ReasonsAllowed, is.ReasonsDenied)
 	label := func(word string) string {
 		if !slices.Contains(codes, word) {
@@ -119,7 +119,7 @@ func (v *visit) policyChanges(was, is domain.Policy) []policy.Change {
 		case "reasons_allowed", "reasons_denied":
 			c.Was, c.Is = reasonCode.ReplaceAllStringFunc(c.Was, label), reasonCode.ReplaceAllStringFunc(c.Is, label)
 		case "approval_rules", "payee_source", "allowance_reason":
-			c.Was, c.Is = v.valueOf(&was, c.Key), v.valueOf(&is, c.Key)
+			c.Was, c.Is = valueOf(v, &was, c.Key), valueOf(v, &is, c.Key)
 		case "reason_labels":
 			c.Was, c.Is = only(was.ReasonLabels, is.ReasonLabels), only(is.ReasonLabels, was.ReasonLabels)
 		}
@@ -128,8 +128,8 @@ func (v *visit) policyChanges(was, is domain.Policy) []policy.Change {
 }
 
 // valueOf is one key of a policy in words.
-func (v *visit) valueOf(p *domain.Policy, key string) string {
-	for _, line := range v.values(p) {
+func valueOf(v *visit, p *domain.Policy, key string) string {
+	for _, line := range values(v, p) {
 		if line.Key == key {
 			return line.Value
 		}

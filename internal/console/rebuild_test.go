@@ -100,7 +100,7 @@ var (
 	instants = regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*|"request_id":"[^"]*"|Request ID \S+`)
 )
 
-func (b *browser) readPage(path string) reading {
+func readPage(b *browser, path string) reading {
 	got := b.get(path)
 	text := markup.ReplaceAllString(mainPart.FindString(got.html), " ")
 	says := strings.Contains(text, english("problem.VIEW_BEHIND")) && strings.Contains(text, "% ready")
@@ -118,12 +118,12 @@ func firstAllowed[C any](read func(C, string) reading, target string, callers ..
 	return got
 }
 
-func (s *site) readRoute(target string) reading {
-	read := func(token client.Token, target string) reading { return s.readRouteAs(token, target) }
+func readRoute(s *site, target string) reading {
+	read := func(token client.Token, target string) reading { return readRouteAs(s, token, target) }
 	return firstAllowed(read, target, apitest.Owner, apitest.Platform, apitest.Auditor, apitest.Agent, "processor::sandbox")
 }
 
-func (s *site) readRouteAs(token client.Token, target string) reading {
+func readRouteAs(s *site, token client.Token, target string) reading {
 	r, err := http.NewRequestWithContext(s.t.Context(), http.MethodGet, s.URL+target, nil)
 	if err != nil {
 		s.t.Fatal(err)
@@ -149,7 +149,7 @@ func (s *site) readRouteAs(token client.Token, target string) reading {
 
 // getRoutes returns a target for each GET operation of the OpenAPI document, by its ID. A parameter
 // without a value gets its example.
-func (s *site) getRoutes(values map[string]string) map[string]string {
+func getRoutes(s *site, values map[string]string) map[string]string {
 	var doc struct {
 		Paths map[string]map[string]struct {
 			OperationID string
@@ -226,9 +226,9 @@ func TestReadsDuringARebuild(t *testing.T) {
 	agent, owner, platform, auditor := held.as(apitest.Agent), held.as(apitest.Owner), held.as(apitest.Platform), held.as(apitest.Auditor)
 	for order, payout := range map[string]string{"o1": early, "o2": late} {
 		values := map[string]string{"merchant": "m1", "agent": "amy", "payout": payout, "dispute": early + "-D1", "order": order, "policy": "standard"}
-		for id, target := range held.getRoutes(values) {
+		for id, target := range getRoutes(held, values) {
 			if id != "list-projections" && target != "/metrics?" { // these report on the rebuild and on this walk
-				reads[target] = func() reading { return held.readRoute(target) }
+				reads[target] = func() reading { return readRoute(held, target) }
 			}
 		}
 		for _, p := range allPages() {
@@ -236,16 +236,16 @@ func TestReadsDuringARebuild(t *testing.T) {
 				continue
 			}
 			path := strings.NewReplacer(samplePayout, payout, "o1", order).Replace(Root + sample.Replace(p.path))
-			reads[path+" for all merchants"] = func() reading { return platform.readPage(path) }
+			reads[path+" for all merchants"] = func() reading { return readPage(platform, path) }
 			reads[path] = func() reading {
-				return firstAllowed((*browser).readPage, path+"?merchant=m1", owner, platform, auditor)
+				return firstAllowed(readPage, path+"?merchant=m1", owner, platform, auditor)
 			}
 		}
 		for _, path := range []string{"/pay?order=" + order, "/search?q=" + order, "/records/" + payout, "/todo"} {
-			reads[path+" as an agent"] = func() reading { return agent.readPage(Root + path) }
+			reads[path+" as an agent"] = func() reading { return readPage(agent, Root+path) }
 		}
 	}
-	if got := platform.readPage(Root + healthPage.path); got.status != http.StatusOK {
+	if got := readPage(platform, Root+healthPage.path); got.status != http.StatusOK {
 		t.Errorf("Health during the rebuild: %d %s", got.status, got.content)
 	}
 	names := slices.Sorted(maps.Keys(reads))

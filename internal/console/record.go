@@ -23,7 +23,7 @@ var recordHandler = handler{
 	},
 	forwarded: "ask",
 	get:       showRecord,
-	post:      func(v *visit) (any, error) { return v.orShow(showRecord)(v.actOnRecord(v.PathValue("payout"))) },
+	post:      func(v *visit) (any, error) { return orShow(v, showRecord)(actOnRecord(v, v.PathValue("payout"))) },
 }
 
 func payoutAddress(no string) string { return Root + "/records/" + escape(no) }
@@ -75,28 +75,28 @@ func (r *recordView) title(v *visit) string { return v.say("record.title", "no",
 func (r *recordView) number() string { return r.PayoutNo }
 
 func showRecord(v *visit) (any, error) {
-	view, err := v.recordView(v.PathValue("payout"))
+	view, err := newRecordView(v, v.PathValue("payout"))
 	if view == nil {
 		return nil, err
 	}
 	return view, err
 }
 
-func (v *visit) recordView(no string) (*recordView, error) {
-	state, err := v.payment(no)
+func newRecordView(v *visit, no string) (*recordView, error) {
+	state, err := payment(v, no)
 	if err != nil {
 		return nil, err
 	}
 	p := state.Payout
-	view := &recordView{Payout: p, State: state, Link: v.claimLink(&p), Form: v.newForm(), Unpaid: v.unpaidView(&p)}
-	view.Story, view.NoteBy = v.shopSentence(&p), v.noteAuthor(&p)
+	view := &recordView{Payout: p, State: state, Link: claimLink(v, &p), Form: v.newForm(), Unpaid: newUnpaidView(v, &p)}
+	view.Story, view.NoteBy = shopSentence(v, &p), noteAuthor(v, &p)
 	view.PhotosFailed = v.URL.Query().Get("photos") == "failed"
 	state.SendsLink = view.Link.Show
 	if p.Status == string(domain.Refused) {
-		state.Why = v.earlierCause(&p)
+		state.Why = earlierCause(v, &p)
 	}
 	if v.isForwarded() && p.Waiting != nil && v.isCaller(p.RequestedBy) {
-		state.Typed = v.typedAccount()
+		state.Typed = typedAccount(v)
 	}
 	if view.next(v); v.panel != nil {
 		return view, nil
@@ -106,7 +106,7 @@ func (v *visit) recordView(no string) (*recordView, error) {
 		return nil, err
 	}
 	for i := range happened.Events {
-		step, event, err := v.step(&happened.Events[i], &p)
+		step, event, err := newStep(v, &happened.Events[i], &p)
 		if err != nil {
 			return nil, err
 		}
@@ -134,19 +134,19 @@ func (v *visit) recordView(no string) (*recordView, error) {
 	if err := view.addTimeline(v); err != nil {
 		return nil, err
 	}
-	view.Warnings = v.warnings(&p)
-	view.Goods = v.goodsOf(&p)
+	view.Warnings = newWarnings(v, &p)
+	view.Goods = goodsOf(v, &p)
 	tasks, _ := v.readTasks(briefTasks, client.DetailsOf(p.PayoutNo)) // the menu reports a failure
 	if i := slices.IndexFunc(tasks.Tasks, func(t types.Task) bool { return isJudged(&t) && t.PayoutNo == p.PayoutNo }); i >= 0 {
 		view.Task = tasks.Tasks[i]
-		row := v.taskRow(view.Task)
+		row := newTaskRow(v, view.Task)
 		row.Payout = &p
 		state.Doubts = row.Doubts()
 	}
 	if state.Approve {
-		state.TypedOrder = v.typedOrderLines(&view.Task, state.Wait.Over)
+		state.TypedOrder = typedOrderLines(v, &view.Task, state.Wait.Over)
 		if view.Task.TypedOrder != nil && !view.Task.Blocked {
-			state.Less = v.payLessAddress(p.OrderNo, p.PayoutNo)
+			state.Less = payLessAddress(v, p.OrderNo, p.PayoutNo)
 		}
 	}
 	for _, t := range tasks.Tasks {
@@ -167,7 +167,7 @@ func (v *visit) recordView(no string) (*recordView, error) {
 func isJudged(t *types.Task) bool { return t.Kind == todo.Approval || t.Kind == todo.Review }
 
 // goodsOf reads only a stored order: opening a payout must not depend on the shop's server.
-func (v *visit) goodsOf(p *types.Payout) string {
+func goodsOf(v *visit, p *types.Payout) string {
 	if p.OrderNo == "" {
 		return ""
 	}
@@ -185,7 +185,7 @@ func (r *recordView) addFiles(v *visit) error {
 	if !sees || !v.can("list-attachments") {
 		return nil
 	}
-	files, err := v.attachments(r.PayoutNo, "", true)
+	files, err := attachments(v, r.PayoutNo, "", true)
 	if err != nil {
 		return err
 	}
@@ -199,7 +199,7 @@ func (r *recordView) addFiles(v *visit) error {
 	if r.Waiting == nil {
 		return nil
 	}
-	earlier, err := v.picturesOfReplaced(&r.Payout)
+	earlier, err := picturesOfReplaced(v, &r.Payout)
 	r.State.Pictures = append(r.State.Pictures, earlier...)
 	return err
 }
@@ -214,10 +214,10 @@ func (r *recordView) IsPlain() bool {
 func (r *recordView) PaidByAnother() bool { return promise.PaidByAnother(r.Promise, r.PayoutNo) }
 
 // shopSentence is the promise's sentence, or a shop's words if a failed transfer was simply paid again.
-func (v *visit) shopSentence(p *types.Payout) string {
+func shopSentence(v *visit, p *types.Payout) string {
 	arrived := promise.ArrivedAfterFailure(p.Promise)
 	if arrived == "" {
-		return v.promiseSentence(p, promise.Wording{})
+		return promiseSentence(v, p, promise.Wording{})
 	}
 	money, _ := showMoney(p.Promise.Received) // the API wrote it
 	if arrived == p.PayoutNo {
@@ -237,7 +237,7 @@ func (r *recordView) addCases(v *visit) (err error) {
 	if v.caller.Role == string(domain.RoleAgent) {
 		r.PassOn = r.State.Paid != nil && !r.MaybePaidBack && r.Dispute == "" && v.can("open-dispute") && v.open(&payPage)
 	} else if v.can("open-dispute") && !slices.Contains(openStates(), r.Status) {
-		if r.Opening, err = v.caseOpening(); err != nil {
+		if r.Opening, err = newCaseOpening(v); err != nil {
 			return err
 		}
 	}
@@ -249,7 +249,7 @@ func (r *recordView) addCases(v *visit) (err error) {
 	}
 	found, err := v.merchant.DisputesPage(v.Context(), client.DisputeFilter{Payout: r.PayoutNo}, client.Page{Limit: casesShown})
 	for _, d := range found.Disputes {
-		r.Cases = append(r.Cases, v.caseRow(d))
+		r.Cases = append(r.Cases, newCaseRow(v, d))
 	}
 	return err
 }
@@ -271,7 +271,7 @@ func (*recordView) Repayers() []string { return domain.Repayers() }
 func (r *recordView) next(v *visit) {
 	switch domain.PayoutState(r.Status) {
 	case domain.Authorized, domain.Submitted, domain.Unknown, domain.Paid, domain.Returned:
-		r.Tell = v.claimDeadline(&r.Payout) == nil && v.can("resolve-payout")
+		r.Tell = claimDeadline(v, &r.Payout) == nil && v.can("resolve-payout")
 	}
 	r.Orders, r.Replay, r.Evidence = v.can("request-payout"), v.can("replay-payout"), v.open(&evidencePage)
 }

@@ -11,19 +11,19 @@ import (
 )
 
 // actOnRecord runs the action of the pressed button.
-func (v *visit) actOnRecord(no string) (any, error) {
+func actOnRecord(v *visit, no string) (any, error) {
 	switch v.action() {
 	case "confirm", "resend", "cancel", "approve", "reject":
-		if _, err := v.actOnPayment(no); err != nil {
+		if _, err := actOnPayment(v, no); err != nil {
 			return nil, err
 		}
-		return v.afterPayment(v.URL.Path)
+		return afterPayment(v, v.URL.Path)
 	case "show":
-		return v.showClaimLink(no)
+		return showClaimLink(v, no)
 	case "revoke", "reissue":
-		return v.changeClaimLink(no)
+		return changeClaimLink(v, no)
 	case "dispute":
-		return v.openCase(no)
+		return openCase(v, no)
 	case "informed":
 		if _, err := v.merchant.InformCustomer(v.Context(), no, v.key("informed")); err != nil {
 			return nil, err
@@ -36,19 +36,19 @@ func (v *visit) actOnRecord(no string) (any, error) {
 		}
 		return v.goTo(v.URL.Path)
 	case "close_unpaid":
-		if err := v.closeUnpaid([]string{strings.ToUpper(no)}); err != nil {
+		if err := closeUnpaid(v, []string{strings.ToUpper(no)}); err != nil {
 			return nil, err
 		}
 		return v.goTo(v.URL.Path)
 	case "paid_back":
-		return v.recordPaidBack(no)
+		return recordPaidBack(v, no)
 	case "reveal":
-		return v.revealCustomer(no)
+		return revealCustomer(v, no)
 	case "attach", "receipt":
-		return v.actOnAttachments(no, "")
+		return actOnAttachments(v, no, "")
 	}
 	c := confirmation{Action: v.action(), Facts: []keyValue{v.entered("record.evidence", "evidence")}, Danger: v.action() != "paid"}
-	if err := v.confirmPayout(no, c); err != nil {
+	if err := confirmPayout(v, no, c); err != nil {
 		return nil, err
 	}
 	_, err := v.merchant.ResolvePayout(v.Context(), no, types.Outcome{Outcome: v.action(), Evidence: v.text("evidence")}, v.key(""))
@@ -59,8 +59,8 @@ func (v *visit) actOnRecord(no string) (any, error) {
 }
 
 // recordPaidBack records money that came back, and who sent it.
-func (v *visit) recordPaidBack(no string) (any, error) {
-	amount, err := v.optionalMoney("paid_back")
+func recordPaidBack(v *visit, no string) (any, error) {
+	amount, err := optionalMoney(v, "paid_back")
 	if err != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func (v *visit) recordPaidBack(no string) (any, error) {
 	c := confirmation{Action: "paid_back", Amount: amount, Facts: []keyValue{
 		{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", sender)}, v.entered("case.bank_reference", "bank_reference"),
 	}}
-	if err := v.confirmPayout(no, c); err != nil {
+	if err := confirmPayout(v, no, c); err != nil {
 		return nil, err
 	}
 	back := types.Recovered{Money: *amount, RepaidBy: sender, BankReference: v.text("bank_reference")}
@@ -86,12 +86,12 @@ func (v *visit) recordPaidBack(no string) (any, error) {
 
 // revealCustomer shows the record with the customer's whole account. It does not use the form's
 // key, so that a repeated request is recorded as a further access.
-func (v *visit) revealCustomer(no string) (any, error) {
+func revealCustomer(v *visit, no string) (any, error) {
 	why := strings.TrimSpace(v.PostFormValue("purpose"))
 	if why == "" {
 		return nil, v.wrongField("purpose", "proof.why.missing")
 	}
-	view, err := v.recordView(no)
+	view, err := newRecordView(v, no)
 	if err != nil {
 		return nil, err
 	}

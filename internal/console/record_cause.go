@@ -3,8 +3,8 @@ package console
 import "github.com/amends-ledger/amends/api/types"
 
 // earlierCause says why a request was refused, as a fact of its time: the cause may be gone by now.
-func (v *visit) earlierCause(p *types.Payout) string {
-	why, at := v.whyEnded(p), v.at(p.RequestedAt)
+func earlierCause(v *visit, p *types.Payout) string {
+	why, at := whyEnded(v, p), v.at(p.RequestedAt)
 	if why == "" || at == nil {
 		return why
 	}

@@ -40,7 +40,7 @@ func (r *recordView) addTimeline(v *visit) error {
 		others = slices.DeleteFunc(slices.Clone(r.Promise.Payouts), func(p types.PromisePayout) bool { return p.PayoutNo == r.PayoutNo })
 	}
 	for _, other := range others[max(0, len(others)-payoutsInTimeline):] {
-		steps, err := v.stepsOfOther(&types.Payout{PayoutNo: other.PayoutNo, OrderNo: r.OrderNo})
+		steps, err := stepsOfOther(v, &types.Payout{PayoutNo: other.PayoutNo, OrderNo: r.OrderNo})
 		if err != nil {
 			return err
 		}
@@ -58,7 +58,7 @@ func (r *recordView) addTimeline(v *visit) error {
 	return nil
 }
 
-func (v *visit) stepsOfOther(p *types.Payout) (steps []storyStep, err error) {
+func stepsOfOther(v *visit, p *types.Payout) (steps []storyStep, err error) {
 	happened, err := v.merchant.PayoutEvents(v.Context(), p.PayoutNo)
 	if status := statusOf(err); status == http.StatusForbidden || status == http.StatusNotFound {
 		return nil, nil
@@ -67,7 +67,7 @@ func (v *visit) stepsOfOther(p *types.Payout) (steps []storyStep, err error) {
 		return nil, err
 	}
 	for i := range happened.Events {
-		step, event, err := v.step(&happened.Events[i], p)
+		step, event, err := newStep(v, &happened.Events[i], p)
 		if err != nil {
 			return nil, err
 		}
@@ -96,9 +96,9 @@ func isSMSFailure(event domain.Event) bool {
 	return false
 }
 
-// step puts an event into words.
-func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Event, error) {
-	step := storyStep{At: v.at(e.EffectiveAt), By: v.who(e.Actor), Position: e.Position}
+// newStep puts an event into words.
+func newStep(v *visit, e *types.Event, about *types.Payout) (storyStep, domain.Event, error) {
+	step := storyStep{At: v.at(e.EffectiveAt), By: who(v, e.Actor), Position: e.Position}
 	if e.EffectiveAt != nil && e.RecordedAt != nil && e.RecordedAt.Sub(*e.EffectiveAt) > lateRecord {
 		step.Recorded = v.at(e.RecordedAt)
 	}
@@ -117,14 +117,14 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 	if v.lang != explain.English && isSMSFailure(event) { // the administrator needs the provider's own words
 		step.Original += " · " + facts.Why
 	}
-	if v.isOwnerAsAdministrator(e.Actor) {
+	if isOwnerAsAdministrator(v, e.Actor) {
 		facts.Actor.Role = domain.RoleOwner
 	} else if e.Actor == firstAdministrator {
 		facts.Actor.Role = "administrator" // selects the message actor.administrator
 	}
-	step.What = v.local(explain.Step(v.lang, v.withoutCodes(facts, event, actor), v.zone))
+	step.What = v.local(explain.Step(v.lang, withoutCodes(v, facts, event, actor), v.zone))
 	if requested, ok := event.(domain.PayoutRequested); ok && requested.Confirm != domain.ConfirmRecovered {
-		step.What = v.requestedWords(&requested)
+		step.What = requestedWords(v, &requested)
 	}
 	var failed, folded []domain.Failure
 	switch event := event.(type) {
@@ -163,7 +163,7 @@ func (v *visit) step(e *types.Event, about *types.Payout) (storyStep, domain.Eve
 }
 
 // requestedWords leaves the wallet's and the quota's bookkeeping to storyStep.Original.
-func (v *visit) requestedWords(e *domain.PayoutRequested) string {
+func requestedWords(v *visit, e *domain.PayoutRequested) string {
 	if e.Replaces != "" {
 		return v.say("record.step.replacement", "money", amounts(e.Money.String()))
 	}
@@ -171,7 +171,7 @@ func (v *visit) requestedWords(e *domain.PayoutRequested) string {
 }
 
 // withoutCodes leaves references, digests and a provider's own words to storyStep.Original.
-func (v *visit) withoutCodes(facts explain.Facts, event domain.Event, actor domain.Actor) explain.Facts {
+func withoutCodes(v *visit, facts explain.Facts, event domain.Event, actor domain.Actor) explain.Facts {
 	lang := string(v.lang)
 	switch event.(type) {
 	case domain.FileAttached, domain.PayoutAuthorized, domain.PayoutSubmitted:

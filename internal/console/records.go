@@ -44,20 +44,20 @@ type recordRow struct {
 	Shop  string // its merchant, in a list of several
 }
 
-func (v *visit) recordRows(payouts []types.Payout) (rows []recordRow) {
+func recordRows(v *visit, payouts []types.Payout) (rows []recordRow) {
 	profiles := merchantProfiles{}
 	for _, p := range payouts {
-		rows = append(rows, recordRow{Payout: p, Asked: v.at(p.RequestedAt).on(p.RequestedDay), By: v.requester(&p), Href: Root + "/records/" + escape(p.PayoutNo)})
+		rows = append(rows, recordRow{Payout: p, Asked: on(v.at(p.RequestedAt), p.RequestedDay), By: requester(v, &p), Href: Root + "/records/" + escape(p.PayoutNo)})
 		row := &rows[len(rows)-1]
 		if p.Status == string(domain.Refused) {
-			row.Rule = v.ruleName(p.DecidingRule)
+			row.Rule = ruleName(v, p.DecidingRule)
 		}
 		if p.Owed != nil {
-			row.Debt = v.debtInWords(&p)
+			row.Debt = debtInWords(v, &p)
 		}
 		if v.coversCurrency() {
 			name, there := profiles.visit(v, p.Merchant)
-			row.Shop, row.Asked = name, there.at(p.RequestedAt).on(p.RequestedDay)
+			row.Shop, row.Asked = name, on(there.at(p.RequestedAt), p.RequestedDay)
 		}
 	}
 	return rows
@@ -85,7 +85,7 @@ var stateGroups = []struct {
 }
 
 func showRecords(v *visit) (any, error) {
-	view := &recordsView{Filter: v.recordFilter(), Pay: v.open(&payPage)}
+	view := &recordsView{Filter: newRecordFilter(v), Pay: v.open(&payPage)}
 	f := &view.Filter
 	for _, g := range stateGroups {
 		other := *f
@@ -99,30 +99,30 @@ func showRecords(v *visit) (any, error) {
 	all := v.coversCurrency()
 	if all { // no merchant's policy or currency applies
 		v.deciding, v.about.Profile.Currency = &domain.Policy{}, f.Currency
-		currencies, err := v.currencies()
+		currencies, err := allCurrencies(v)
 		if err != nil {
 			return nil, err
 		}
 		view.Scopes = v.scopes(currencies)
 	}
-	view.Applied = f.applied(v)
-	reasons, err := v.allowedReasons()
+	view.Applied = applied(f, v)
+	reasons, err := allowedReasons(v)
 	if err != nil {
 		return nil, err
 	}
-	requested, err := v.covered().Statistics(v.Context(), client.StatisticsFilter{By: "reason", Currency: f.Currency})
+	requested, err := covered(v).Statistics(v.Context(), client.StatisticsFilter{By: "reason", Currency: f.Currency})
 	if err == nil { // an import or an earlier policy may have had other reasons; without them the list still works
 		for _, g := range requested.Groups[:min(len(requested.Groups), reasonsOffered)] {
 			reasons = withThe(g.Group, reasons...)
 		}
 	}
-	view.Reasons = v.reasonOptions(withThe(f.Reason, reasons...))
+	view.Reasons = reasonOptions(v, withThe(f.Reason, reasons...))
 	if !all && v.can("list-agents") {
 		agents, err := v.merchant.Agents(v.Context())
 		if err != nil {
 			return view, err
 		}
-		view.Agents = []string{v.ownerName()}
+		view.Agents = []string{ownerName(v)}
 		for _, a := range agents.Agents[:min(len(agents.Agents), agentsOffered)] {
 			view.Agents = append(view.Agents, a.ID)
 		}
@@ -132,22 +132,22 @@ func showRecords(v *visit) (any, error) {
 		return view, err
 	}
 	asked.Totals = true
-	page, err := v.covered().PayoutsPage(v.Context(), asked, client.Page{Limit: recordsShown, Cursor: v.FormValue("cursor")})
+	page, err := covered(v).PayoutsPage(v.Context(), asked, client.Page{Limit: recordsShown, Cursor: v.FormValue("cursor")})
 	if err != nil {
 		return view, err
 	}
 	if len(page.Payouts) == 0 {
 		var isCertain bool
-		if view.Orders, isCertain = v.ordersMeant(*f); isCertain {
+		if view.Orders, isCertain = ordersMeant(v, *f); isCertain {
 			return redirect(view.Orders[0].Href), nil
 		}
 	}
-	view.Rows, view.Pager, view.Head = v.recordRows(page.Payouts), v.newPager(page.Next), v.payoutsHead(page.Totals)
-	if !f.countsAsReport() {
+	view.Rows, view.Pager, view.Head = recordRows(v, page.Payouts), v.newPager(page.Next), payoutsHead(v, page.Totals)
+	if !countsAsReport(f) {
 		view.separateNets(v, asked, *page.Totals)
 	}
-	view.Head.Export = v.exportForm("payouts", f.Fields()...)
-	view.Customer, err = v.customerCard(f, page.Payouts)
+	view.Head.Export = newExportForm(v, "payouts", f.Fields()...)
+	view.Customer, err = newCustomerCard(v, f, page.Payouts)
 	return view, err
 }
 
@@ -158,12 +158,12 @@ func (view *recordsView) separateNets(v *visit, asked client.PayoutFilter, liste
 	totals.Booked = nil
 	asked.Booked, other.Booked = true, "yes"
 	if other.canBeBooked() {
-		page, err := v.covered().PayoutsPage(v.Context(), asked, client.Page{Limit: 1})
+		page, err := covered(v).PayoutsPage(v.Context(), asked, client.Page{Limit: 1})
 		if err == nil { // a period may be too large for it; the list still works
 			totals.Booked = page.Totals.Booked
 		}
 	}
-	view.Head = v.payoutsHead(&totals)
+	view.Head = payoutsHead(v, &totals)
 	if slices.Equal(totals.Booked, listed.Booked) {
 		return
 	}
@@ -176,18 +176,18 @@ func (view *recordsView) separateNets(v *visit, asked client.PayoutFilter, liste
 }
 
 // ordersMeant links to the records of each order that a search without payouts may mean.
-// isCertain is true for the only one, unless that is a guess.
-func (v *visit) ordersMeant(f recordFilter) (links []choice, isCertain bool) {
+// isOnlyMatch is true for the only one, unless that is a guess.
+func ordersMeant(v *visit, f recordFilter) (links []choice, isCertain bool) {
 	if f.Search == "" || !v.can("search-orders") {
 		return nil, false
 	}
 	if len(f.Fields()) > 1 { // the other filters may have emptied the list
-		unfiltered, err := v.covered().PayoutsPage(v.Context(), client.PayoutFilter{Search: f.Search}, client.Page{Limit: 1})
+		unfiltered, err := covered(v).PayoutsPage(v.Context(), client.PayoutFilter{Search: f.Search}, client.Page{Limit: 1})
 		if err != nil || len(unfiltered.Payouts) > 0 {
 			return nil, false
 		}
 	}
-	found, _ := v.findOrders(v.covered(), f.Search, payMatches) // not every source of orders can search
+	found, _ := findOrders(v, covered(v), f.Search, payMatches) // not every source of orders can search
 	numbers := found.numbers()
 	if slices.Contains(numbers, f.Search) {
 		return nil, false
@@ -195,7 +195,7 @@ func (v *visit) ordersMeant(f recordFilter) (links []choice, isCertain bool) {
 	for _, f.Search = range numbers {
 		links = append(links, choice{Name: f.Search, Href: v.URL.Path + f.query()})
 	}
-	return links, found.isCertain()
+	return links, isOnlyMatch(found)
 }
 
 // reasonsOffered limits the filter if programs invent reasons.
@@ -217,12 +217,12 @@ const firstAdministrator = "platform/admin"
 
 // who is an actor as "role/account" says it: the account, and the role alone where there is
 // none.
-func (v *visit) who(actor string) string {
+func who(v *visit, actor string) string {
 	if domain.ParseActor(actor).OnSeenLink() {
 		return v.label("role", string(domain.RoleCustomer)) // staff see every link that they send; the history says so
 	}
-	if v.isOwnerAsAdministrator(actor) {
-		return v.ownerName()
+	if isOwnerAsAdministrator(v, actor) {
+		return ownerName(v)
 	}
 	if actor == firstAdministrator {
 		return v.say("people.administrator")
@@ -237,15 +237,15 @@ func (v *visit) who(actor string) string {
 // isOwnerAsAdministrator reports whether an actor is the user, who owns this shop, in their other role.
 // The console chooses the role for each action, so the two should not look like two people.
 // That account passes from owner to owner, so once the shop has changed hands, it is called by its role.
-func (v *visit) isOwnerAsAdministrator(actor string) bool {
+func isOwnerAsAdministrator(v *visit, actor string) bool {
 	isActor := func(m types.Membership) bool { return m.Role+"/"+m.Account == actor }
 	isFounder := v.about.FormerOwners == nil
 	return actor == firstAdministrator && isFounder && slices.ContainsFunc(v.caller.Roles, isActor) && v.ownerRole(v.about.ID).Role != ""
 }
 
 // ownerName is what lists call the merchant's owner.
-func (v *visit) ownerName() string {
-	return v.who(domain.Actor{Role: domain.RoleOwner, ID: v.about.Owner}.String())
+func ownerName(v *visit) string {
+	return who(v, domain.Actor{Role: domain.RoleOwner, ID: v.about.Owner}.String())
 }
 
 // withOwnerID completes an actor that names the merchant's owner by role alone, as the CLI does.

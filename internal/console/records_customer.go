@@ -44,8 +44,8 @@ func customerAddress(label string) string {
 	return Root + "/records?" + url.Values{"label": {label}}.Encode()
 }
 
-// customerCard is nil unless the filter chose the payouts by their customer.
-func (v *visit) customerCard(f *recordFilter, payouts []types.Payout) (*customerCard, error) {
+// newCustomerCard is nil unless the filter chose the payouts by their customer.
+func newCustomerCard(v *visit, f *recordFilter, payouts []types.Payout) (*customerCard, error) {
 	if len(payouts) == 0 {
 		return nil, nil
 	}

@@ -9,7 +9,7 @@ import (
 
 // on returns a moment for a row that counts on a day. After a change of time zone, the merchant's clock may put
 // the moment on another day: the row then shows only the day, under which it is listed.
-func (m *moment) on(day string) *moment {
+func on(m *moment, day string) *moment {
 	if m == nil || day == "" || m.Text[:len(time.DateOnly)] == day {
 		return m
 	}
@@ -17,7 +17,7 @@ func (m *moment) on(day string) *moment {
 }
 
 // checkDays rejects the fields from and to unless they are days, in that order. Either may be empty.
-func (v *visit) checkDays(from, to string) error {
+func checkDays(v *visit, from, to string) error {
 	for _, day := range []keyValue{{"from", from}, {"to", to}} {
 		if _, err := time.Parse(time.DateOnly, day.Value); err != nil && day.Value != "" {
 			return v.wrongField(day.Key, "records.day", "day", day.Value)
@@ -31,7 +31,7 @@ func (v *visit) checkDays(from, to string) error {
 
 // days returns the filter's period. A month and dates both apply, as any two filters do.
 func (f *recordFilter) days(v *visit) (client.Days, error) {
-	if err := v.checkDays(f.From, f.To); err != nil {
+	if err := checkDays(v, f.From, f.To); err != nil {
 		return client.Days{}, err
 	}
 	if f.From+f.To == "" {

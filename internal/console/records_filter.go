@@ -36,7 +36,7 @@ func (f *recordFilter) places() map[string]*string {
 	}
 }
 
-func (v *visit) recordFilter() recordFilter {
+func newRecordFilter(v *visit) recordFilter {
 	var f recordFilter
 	_ = v.ParseForm() // what can't be read is no filter
 	for name, to := range f.places() {
@@ -64,7 +64,7 @@ func (f *recordFilter) canBeBooked() bool {
 
 // countsAsReport reports whether the list's totals are the report's. Otherwise they have money of
 // other days, or other articles' shares.
-func (f *recordFilter) countsAsReport() bool {
+func countsAsReport(f *recordFilter) bool {
 	return f.Booked != "" || f.Month+f.From+f.To+f.Item+f.ItemPart == "" && f.Without != "item"
 }
 
@@ -102,8 +102,8 @@ func (f *recordFilter) Linked() []hidden {
 }
 
 // applied names the statuses that no tab shows and the filters of a link, each with the address that removes it.
-func (f *recordFilter) applied(v *visit) (all []choice) {
-	if !f.hasTab() {
+func applied(f *recordFilter, v *visit) (all []choice) {
+	if !hasTab(f) {
 		for i, status := range f.Status {
 			other := *f
 			other.Status = slices.Delete(slices.Clone(f.Status), i, i+1)
@@ -115,8 +115,8 @@ func (f *recordFilter) applied(v *visit) (all []choice) {
 	}
 	names := map[string]string{
 		"month": f.Month, "from": v.say("records.from") + " " + f.From, "to": v.say("records.to") + " " + f.To, "item": f.Item, "label": f.Label,
-		"rule": v.ruleName(f.Rule), "requester": v.who(f.Requester), "booked": v.say("records.booked"), "currency": f.Currency,
-		"customer_of": v.say("records.customer_of", "order", f.CustomerOf), "reason": v.reason(f.Reason),
+		"rule": ruleName(v, f.Rule), "requester": who(v, f.Requester), "booked": v.say("records.booked"), "currency": f.Currency,
+		"customer_of": v.say("records.customer_of", "order", f.CustomerOf), "reason": reasonName(v, f.Reason),
 	}
 	if without := "report.without." + f.Without; hasText(without) {
 		names["without"] = v.say(without)
@@ -132,7 +132,7 @@ func (f *recordFilter) applied(v *visit) (all []choice) {
 }
 
 // hasTab reports whether the marked tab says which statuses are chosen.
-func (f *recordFilter) hasTab() bool {
+func hasTab(f *recordFilter) bool {
 	for _, g := range stateGroups {
 		if slices.Equal(f.Status, g.states) {
 			return f.Unpaid == ""
@@ -164,7 +164,7 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 		Item: f.Item, CustomerLabel: f.Label, CustomerOf: f.CustomerOf, Without: f.Without, RequestedBy: f.Requester, Booked: f.Booked != "",
 		DecidingRule: f.Rule, Currency: f.Currency, Unpaid: f.Unpaid != "", ItemContains: f.ItemPart,
 	}
-	if f.Requester == "" && f.Agent == v.ownerName() {
+	if f.Requester == "" && f.Agent == ownerName(v) {
 		out.Agent, out.RequestedBy = "", string(domain.RoleOwner)
 	}
 	if f.Reason != "" {
@@ -181,7 +181,7 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 		if bound.text == "" {
 			continue
 		}
-		amount, err := v.money(bound.text)
+		amount, err := money(v, bound.text)
 		if err != nil {
 			return out, err
 		}
@@ -203,8 +203,8 @@ func dayAfter(day string) (string, error) {
 	return t.AddDate(0, 0, 1).Format(time.DateOnly), err
 }
 
-// export is the filter as exports take it.
-func (f *recordFilter) export(v *visit, format string) (types.ExportRequest, error) {
+// exportOf is the filter as exports take it.
+func exportOf(f *recordFilter, v *visit, format string) (types.ExportRequest, error) {
 	of, err := f.ask(v)
 	q := types.ExportRequest{
 		What: "payouts", Format: format, BOM: format == "csv", Language: string(v.lang), Month: of.On.Month, Status: of.Statuses, Reason: of.Reasons,

@@ -14,7 +14,7 @@ import (
 const rejectionsSearched = 100
 
 // lastRejection describes the newest payout of an order that a person rejected, or returns "".
-func (v *visit) lastRejection(orderNo string) (string, error) {
+func lastRejection(v *visit, orderNo string) (string, error) {
 	if orderNo == "" || v.panel != nil || !v.can("list-payouts") { // the panel lists the order's payouts
 		return "", nil
 	}
@@ -24,7 +24,7 @@ func (v *visit) lastRejection(orderNo string) (string, error) {
 		return "", err
 	}
 	p, err := v.merchant.Payout(v.Context(), page.Payouts[0].PayoutNo) // a list lacks the reason
-	if err != nil || v.stoppingRule(p.Rejection) != "" {
+	if err != nil || stoppingRule(v, p.Rejection) != "" {
 		return "", err
 	}
 	money, _ := showMoney(p.Money) // the API wrote it
@@ -38,7 +38,7 @@ type rejection struct {
 }
 
 // before returns the text, unless the rejected request was made after a time.
-func (r rejection) before(at time.Time) string {
+func before(r rejection, at time.Time) string {
 	if r.requestedAt.After(at) {
 		return ""
 	}
@@ -46,7 +46,7 @@ func (r rejection) before(at time.Time) string {
 }
 
 // rejectionsByOrder describes the shop's newest rejections, if there are rows to compare them with.
-func (v *visit) rejectionsByOrder(rows int) (map[string]rejection, error) {
+func rejectionsByOrder(v *visit, rows int) (map[string]rejection, error) {
 	if rows == 0 || !v.can("list-payouts") {
 		return nil, nil
 	}

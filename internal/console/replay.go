@@ -23,16 +23,16 @@ func (r *replayView) title(*visit) string { return r.Overview.Title }
 
 func showReplay(v *visit) (any, error) {
 	no := strings.ToUpper(v.PathValue("payout"))
-	view, err := v.replay(no)
+	view, err := replayOf(v, no)
 	if err != nil {
 		return nil, err
 	}
 	return &replayView{view, no}, nil
 }
 
-func (v *visit) replay(no string) (*narrative.View, error) { return v.replayWithin(v.Context(), no) }
+func replayOf(v *visit, no string) (*narrative.View, error) { return replayWithin(v, v.Context(), no) }
 
-func (v *visit) replayWithin(ctx context.Context, no string) (*narrative.View, error) {
+func replayWithin(v *visit, ctx context.Context, no string) (*narrative.View, error) {
 	got, err := v.merchant.Replay(ctx, no)
 	if err != nil {
 		return nil, err
@@ -47,45 +47,45 @@ func (v *visit) replayWithin(ctx context.Context, no string) (*narrative.View, e
 	}
 	o := narrative.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, Compensation: got.Compensation}
 	if v.isAuditor() { // auditors need the IDs and codes that the log has
-		return v.withOverview(narrative.Of(&story, o)), nil
+		return withOverview(v, narrative.Of(&story, o)), nil
 	}
 	o.Names, o.Merchant = true, v.shopName()
-	if v.isOwnerAsAdministrator(firstAdministrator) {
+	if isOwnerAsAdministrator(v, firstAdministrator) {
 		o.OwnerAlso = firstAdministrator
 	}
 	view := narrative.Of(&story, o)
-	v.inShopsWords(view)
-	return v.withOverview(view), nil
+	inShopsWords(v, view)
+	return withOverview(v, view), nil
 }
 
 // withOverview writes the order's summary as the other pages would, for every reader.
-func (v *visit) withOverview(view *narrative.View) *narrative.View {
+func withOverview(v *visit, view *narrative.View) *narrative.View {
 	view.Overview.Links = Root + "/records/"
-	v.plainFigures(view.Overview.Figures()...)
+	plainFigures(v, view.Overview.Figures()...)
 	return view
 }
 
-func (v *visit) plainFigures(texts ...*string) {
+func plainFigures(v *visit, texts ...*string) {
 	for _, text := range texts {
 		*text = amounts(*text)
 	}
 }
 
 // inShopsWords writes a replay's amounts as the other pages do.
-func (v *visit) inShopsWords(view *narrative.View) {
+func inShopsWords(v *visit, view *narrative.View) {
 	for _, facts := range [][]narrative.Fact{view.Facts, view.Conclusion, view.Warnings, view.People.Facts, view.Proof.Facts, view.Rules.Facts} {
 		for i := range facts {
-			v.plainFigures(&facts[i].Value)
+			plainFigures(v, &facts[i].Value)
 		}
 	}
 	for i := range view.Checks {
-		v.plainFigures(&view.Checks[i].Limit, &view.Checks[i].Used, &view.Checks[i].Asked, &view.Checks[i].Finding)
+		plainFigures(v, &view.Checks[i].Limit, &view.Checks[i].Used, &view.Checks[i].Asked, &view.Checks[i].Finding)
 	}
 	for i := range view.Steps {
 		step := &view.Steps[i]
-		v.plainFigures(&step.What)
+		plainFigures(v, &step.What)
 		for j := range step.Moved {
-			v.plainFigures(&step.Moved[j].Before, &step.Moved[j].After)
+			plainFigures(v, &step.Moved[j].Before, &step.Moved[j].After)
 		}
 	}
 }

@@ -20,7 +20,7 @@ func TestSummaryFitsTheScreen(t *testing.T) {
 	}
 	roundrobin.Skip(t, "layout does not depend on the node")
 	s := newTypingShop(t)
-	no := s.lowerAndDispute()
+	no := lowerAndDispute(s)
 	b := newChrome(t, s.site).tab(look{desk, "en", false, true})
 	b.as("platform")
 	const phoneMenu = 58

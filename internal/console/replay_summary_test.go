@@ -8,7 +8,7 @@ import (
 )
 
 // lowerAndDispute asks for 80.00, pays 40.00, upholds a claim of 40.00 more, pays 25.00 and closes the rest.
-func (s *clearingSite) lowerAndDispute() string {
+func lowerAndDispute(s *clearingSite) string {
 	ctx, owner := s.t.Context(), s.As(apitest.Owner).Merchant("m1")
 	s.must(nil, s.platform().PutOrder(ctx, "T260074", types.OrderFacts{State: "completed", Customer: "buyer074", Payee: "bank:6200000000000013, 刘梅", Total: apitest.CNY("300.00")}))
 	ask := func(amount, replaces, earlier string) string {
@@ -28,7 +28,7 @@ func (s *clearingSite) lowerAndDispute() string {
 func TestEveryPageOpensWithTheOrder(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	no := s.lowerAndDispute()
+	no := lowerAndDispute(s)
 	replay, dispute := payoutAddress(no)+"/replay", caseAddress(no+"-D1")
 	for _, at := range []string{replay, dispute, dispute + "/file"} {
 		s.wang.get(at).has(t, "65.00", "15.00", "80.00", "Gave a 15 yuan coupon", "promised &lt;80&gt;")

@@ -60,12 +60,12 @@ func (r *reportView) title(v *visit) string { return v.say("report.title.of", "p
 
 func showReport(v *visit) (any, error) {
 	now := v.c.now()
-	p, invalid := v.reportPeriod()
+	p, invalid := reportPeriod(v)
 	if invalid != nil { // the page stays, so that the dates can be corrected
 		p = monthsUpTo(now.In(v.zone), 1)
 	}
 	r := &reportView{
-		Form: v.newForm(), Period: p, Name: p.name(v), Currency: v.about.Profile.Currency, All: v.coversCurrency(), Merchant: v.shopName(),
+		Form: v.newForm(), Period: p, Name: name(p, v), Currency: v.about.Profile.Currency, All: v.coversCurrency(), Merchant: v.shopName(),
 		Made: v.at(&now), Zone: v.zone.String(),
 	}
 	r.From, r.To = p.From(), p.To()
@@ -99,7 +99,7 @@ func showReport(v *visit) (any, error) {
 	}
 	if r.Table == nil {
 		var err error
-		if r.Latest, err = v.latestMonth(r.Period.start.Format(monthLayout)); err != nil {
+		if r.Latest, err = latestMonth(v, r.Period.start.Format(monthLayout)); err != nil {
 			return nil, err
 		}
 	}
@@ -108,7 +108,7 @@ func showReport(v *visit) (any, error) {
 
 // link is the address of a page about a period of the report's merchants, with further parameters.
 func (r *reportView) link(path string, p period, pairs ...string) string {
-	q := p.query()
+	q := query(p)
 	if r.All {
 		q.Set("currency", r.Currency)
 	}
@@ -141,10 +141,10 @@ func (r *reportView) addControls(v *visit) {
 		r.Presets = append(r.Presets, choice{v.say(preset.name), r.link("/report", p, "by", r.By), p == r.Period})
 	}
 	for _, n := range []int{1, 3, 12} {
-		r.Presets = append(r.Presets, choice{v.say("report.preset." + strconv.Itoa(n)), r.link("/report", monthsUpTo(r.Period.last(), n), "by", r.By), n == r.Period.months()})
+		r.Presets = append(r.Presets, choice{v.say("report.preset." + strconv.Itoa(n)), r.link("/report", monthsUpTo(last(r.Period), n), "by", r.By), n == r.Period.months()})
 	}
-	if r.Before = r.link("/report", r.Period.shift(-1), "by", r.By); r.Period.To() < v.c.now().In(v.zone).Format(time.DateOnly) {
-		r.After = r.link("/report", r.Period.shift(1), "by", r.By)
+	if r.Before = r.link("/report", shift(r.Period, -1), "by", r.By); r.Period.To() < v.c.now().In(v.zone).Format(time.DateOnly) {
+		r.After = r.link("/report", shift(r.Period, 1), "by", r.By)
 	}
 }
 
@@ -155,7 +155,7 @@ func (r *reportView) addScopes(v *visit) (err error) {
 	}
 	currencies := []string{r.Currency}
 	if r.All {
-		currencies, err = v.currencies()
+		currencies, err = allCurrencies(v)
 		currencies = slices.DeleteFunc(currencies, func(c string) bool { return c == r.Currency })
 	}
 	for _, c := range currencies {
@@ -201,12 +201,12 @@ func (r *reportView) addAccounts(v *visit) error {
 
 // latestMonth leads to the report for the month of the page's newest request. It is nil unless that
 // month is before the given one.
-func (v *visit) latestMonth(before string) (*choice, error) {
+func latestMonth(v *visit, before string) (*choice, error) {
 	q := url.Values{}
 	if v.coversCurrency() {
 		q.Set("currency", strings.ToUpper(v.FormValue("currency")))
 	}
-	page, err := v.covered().PayoutsPage(v.Context(), client.PayoutFilter{Currency: q.Get("currency")}, client.Page{Limit: 1})
+	page, err := covered(v).PayoutsPage(v.Context(), client.PayoutFilter{Currency: q.Get("currency")}, client.Page{Limit: 1})
 	if err != nil || len(page.Payouts) == 0 || page.Payouts[0].RequestedDay == "" {
 		return nil, err
 	}
@@ -220,14 +220,14 @@ func (v *visit) latestMonth(before string) (*choice, error) {
 
 // hasSimulated reports whether the sandbox paid a payout of the period on a ledger that is live now.
 // It looks at the newest, since test payouts come after imported history.
-func (v *visit) hasSimulated(days client.Days) (bool, error) {
+func hasSimulated(v *visit, days client.Days) (bool, error) {
 	filter := client.PayoutFilter{On: days, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
-	page, err := v.covered().PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+	page, err := covered(v).PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
 	return len(page.Payouts) > 0 && isTestPayout(&page.Payouts[0]), err
 }
 
 // outcomes adds up what became of all requests.
-func (v *visit) outcomes(groups []types.StatisticsGroup, currency string) []outcomeRow {
+func outcomes(v *visit, groups []types.StatisticsGroup, currency string) []outcomeRow {
 	rows := make([]outcomeRow, 0, 9)
 	for _, o := range []struct {
 		name string

@@ -39,7 +39,7 @@ func (r *reportView) addArticles(v *visit, t *reportTable, found *types.Statisti
 			Href:       r.link("/records", r.Period, "item", a.Name, "booked", "yes"),
 			Rate:       rate,
 			Excess:     v.say("report.unusual.excess", "money", shownIn(minorOf(a.Excess), r.Currency)),
-			Reason:     v.say("report.unusual.reason", "reason", v.reason(a.Reason), "part", showCount(a.ReasonPayouts), "whole", showCount(a.Payouts)),
+			Reason:     v.say("report.unusual.reason", "reason", reasonName(v, a.Reason), "part", showCount(a.ReasonPayouts), "whole", showCount(a.Payouts)),
 			ReasonHref: r.link("/records", r.Period, "item", a.Name, "booked", "yes", "reason", a.Reason),
 		})
 		for i := range t.Rows {
@@ -68,7 +68,7 @@ type countRow struct {
 }
 
 // countRows make up for what sumGroup leaves out, and for what it counts more than once.
-func (v *visit) countRows(groups []types.StatisticsGroup) []countRow {
+func countRows(v *visit, groups []types.StatisticsGroup) []countRow {
 	returned, shared := countRow{name: v.say("report.count.returned")}, countRow{name: v.say("report.count.shared")}
 	for _, g := range groups {
 		once, shown := *cmp.Or(g.Compensations, &g.Booked.Paid.Count), sumGroup(g)

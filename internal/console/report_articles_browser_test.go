@@ -2,9 +2,7 @@
 
 package console
 
-import (
-	"testing"
-)
+import "testing"
 
 // The owner learns which article causes compensation, and the agent names one with a tap.
 func TestStoryArticles(t *testing.T) {
@@ -12,7 +10,7 @@ func TestStoryArticles(t *testing.T) {
 		t.Skip("long: drives a browser")
 	}
 	s := newSite(t)
-	s.teaShop()
+	teaShop(s)
 	b := newChrome(t, s).tab(look{desk, "en", false, true})
 	for _, lang := range []string{"en", "zh-Hans"} {
 		for _, width := range []int64{desk, phone} {

@@ -23,7 +23,7 @@ const (
 
 // teaShop has sold 8 teapots, each with another article, and 200 tins. It has paid for four
 // teapots' orders and three tins.
-func (s *site) teaShop() {
+func teaShop(s *site) {
 	placed := clocktest.Now().Add(-time.Minute)
 	var all []types.OrderPut
 	for i := range 208 {
@@ -48,7 +48,7 @@ func (s *site) teaShop() {
 func TestReportNamesTheUnusualArticle(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	s.teaShop()
+	teaShop(s)
 	b := s.as(apitest.Owner)
 	page := b.get(Root + "/report?by=item")
 	named := linksOf(page, `<ol><li>`, "")
@@ -74,7 +74,7 @@ func TestReportNamesTheUnusualArticle(t *testing.T) {
 func TestAgentChoosesTheArticle(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	s.teaShop()
+	teaShop(s)
 	b, shop := s.as(apitest.Agent), s.As(apitest.Platform).Merchant("m1")
 	b.get(Root+"/pay?order=tea-13").lacks(t, `name="article"`)
 	asked := b.pressOn(b.get(Root+"/pay?order=tea-7"), "ask", "amount", "30.00", "reason", "quality", "article", "Coaster")

@@ -52,8 +52,8 @@ func numberOf(t *testing.T, text string) int64 {
 	return n
 }
 
-// sum adds up a column, optionally only in the rows where another column has a value.
-func (rows csvTable) sum(t *testing.T, column string, where ...string) (total int64) {
+// sumColumn adds up a column, optionally only in the rows where another column has a value.
+func sumColumn(rows csvTable, t *testing.T, column string, where ...string) (total int64) {
 	t.Helper()
 	for _, row := range rows {
 		cell, ok := row[column]
@@ -127,25 +127,25 @@ func TestEachExportOfTheReportAddsUpToItsFigure(t *testing.T) {
 			}
 		}
 		check("the number of exports", int64(len(files)), 5)
-		check("the payouts' net", files["payouts"].sum(t, "booked_net"), want.net)
-		check("the payouts' returns", files["payouts"].sum(t, "booked_returned"), want.returned)
-		check("the wallet's net", files["wallet"].sum(t, "net"), want.net)
-		check("the quotas' use", files["quota"].sum(t, "amount"), want.accepted)
+		check("the payouts' net", sumColumn(files["payouts"], t, "booked_net"), want.net)
+		check("the payouts' returns", sumColumn(files["payouts"], t, "booked_returned"), want.returned)
+		check("the wallet's net", sumColumn(files["wallet"], t, "net"), want.net)
+		check("the quotas' use", sumColumn(files["quota"], t, "amount"), want.accepted)
 		for _, books := range []string{"journal", "trial-balance"} {
 			var net int64
 			for _, account := range []string{"paid", "returned", "recovered"} {
 				name := english("journal.account." + account)
-				net += files[books].sum(t, "debit", "account_name", name) - files[books].sum(t, "credit", "account_name", name)
+				net += sumColumn(files[books], t, "debit", "account_name", name) - sumColumn(files[books], t, "credit", "account_name", name)
 			}
 			check(books, net, want.net)
 		}
-		check("the wallet's account", files["trial-balance"].sum(t, "closing_debit", "account_name", english("journal.account.wallet")+":m1"), want.closing)
+		check("the wallet's account", sumColumn(files["trial-balance"], t, "closing_debit", "account_name", english("journal.account.wallet")+":m1"), want.closing)
 
 		for _, by := range []string{"month", "day", "reason", "agent", "item", "customer", "rule"} {
 			grouped := b.get(Root + "/report?" + query + "&by=" + by)
 			rows := readCSV(t, b.get(html.UnescapeString(regexp.MustCompile(`href="([^"]+)" download`).FindStringSubmatch(grouped.html)[1])))
-			check("the net by "+by, rows.sum(t, english("report.net")), want.net)
-			check("the payouts by "+by, rows.sum(t, english("report.payouts")), want.payouts)
+			check("the net by "+by, sumColumn(rows, t, english("report.net")), want.net)
+			check("the payouts by "+by, sumColumn(rows, t, english("report.payouts")), want.payouts)
 			if by == "rule" { // its table counts refusals
 				continue
 			}

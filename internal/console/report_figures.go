@@ -38,13 +38,13 @@ func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
 	return s
 }
 
-func (s reportSum) active() bool { return s.requests > 0 || s.booked() }
+func active(s reportSum) bool { return s.requests > 0 || asBooked(s.bookedSum) }
 
 // lacksOrders reports whether too few of the period's orders are stored for a share of sales to mean anything.
-func (s reportSum) lacksOrders() bool { return s.orders < s.payoutsOfSales || s.sales < s.netOfSales }
+func lacksOrders(s reportSum) bool { return s.orders < s.payoutsOfSales || s.sales < s.netOfSales }
 
-func (s reportSum) shareOfSales() string {
-	if s.lacksOrders() {
+func shareOfSales(s reportSum) string {
+	if lacksOrders(s) {
 		return "–"
 	}
 	return percent(s.netOfSales, s.sales, 2)
@@ -81,14 +81,14 @@ func (r *reportView) statistics(v *visit, p period, by string, limit int) (types
 	if by == "agent" {
 		f.By = "requested_by"
 	}
-	return v.covered().Statistics(v.Context(), f)
+	return covered(v).Statistics(v.Context(), f)
 }
 
 func byTime(by string) bool { return by == "day" || by == "month" }
 
 func (r *reportView) addFigures(v *visit) error {
 	unit := "month"
-	if r.Period.days() <= maxDailyTrend {
+	if days(r.Period) <= maxDailyTrend {
 		unit = "day"
 	}
 	found, err := r.statistics(v, r.Period, unit, 0)
@@ -103,8 +103,8 @@ func (r *reportView) addFigures(v *visit) error {
 	}
 	now, before := sumGroups(found.Groups...), sumGroups(earlier.Groups...)
 	now.salesFailed = found.SalesFailed
-	r.Compared, r.HasEarlier = compared.name(v), before.active()
-	if r.Headlines = r.headlines(v, now); before.active() {
+	r.Compared, r.HasEarlier = name(compared, v), active(before)
+	if r.Headlines = r.headlines(v, now); active(before) {
 		for i, h := range r.headlines(v, before) {
 			r.Headlines[i].Before = h.Value
 		}
@@ -112,20 +112,20 @@ func (r *reportView) addFigures(v *visit) error {
 		r.Headlines[1].Change = showChange(before.payouts, now.payouts)
 		r.Running = r.running(v, today)
 	}
-	if now.active() || before.active() {
+	if active(now) || active(before) {
 		r.Trend = r.trend(v, unit, found.Groups, compared, earlier.Groups)
 	}
-	if !now.active() {
+	if !active(now) {
 		return nil
 	}
-	r.Outcomes = v.outcomes(found.Groups, r.Currency)
+	r.Outcomes = outcomes(v, found.Groups, r.Currency)
 	if r.By != unit {
-		if found, err = r.statistics(v, r.Period, r.By, v.rowLimit(r.By)); err != nil {
+		if found, err = r.statistics(v, r.Period, r.By, rowLimit(v, r.By)); err != nil {
 			return err
 		}
 	}
 	r.Table = r.table(v, &found)
-	r.Simulated, err = v.hasSimulated(r.days())
+	r.Simulated, err = hasSimulated(v, r.days())
 	return err
 }
 
@@ -138,16 +138,16 @@ func (r *reportView) running(v *visit, today time.Time) string {
 	switch day := r.Period.span().Running(today); day {
 	case 0:
 		return ""
-	case r.Period.days():
+	case days(r.Period):
 		return v.say("report.running.today")
 	default:
-		return v.say("report.running", "n", day, "days", r.Period.days())
+		return v.say("report.running", "n", day, "days", days(r.Period))
 	}
 }
 
 func (r *reportView) headlines(v *visit, s reportSum) []headline {
 	var list, average string
-	if s.booked() {
+	if asBooked(s.bookedSum) {
 		list = r.link("/records", r.Period, "booked", "yes")
 	}
 	if s.payouts > 0 {
@@ -159,7 +159,7 @@ func (r *reportView) headlines(v *visit, s reportSum) []headline {
 		sales = v.say("report.sales.failed")
 	case s.sales == 0:
 		sales = v.say("report.sales.unknown")
-	case s.lacksOrders():
+	case lacksOrders(s):
 		sales = v.say("report.sales.few", "count", showCount(s.orders))
 	case s.netOfSales != s.net:
 		sales = v.say("report.sales.part", "money", shownIn(s.sales, r.Currency))
@@ -167,7 +167,7 @@ func (r *reportView) headlines(v *visit, s reportSum) []headline {
 	return []headline{
 		{Name: v.say("report.net"), Value: shownIn(s.net, r.Currency), Href: list, Parts: s.parts(v, r.Currency)},
 		{Name: v.say("report.payouts"), Value: showCount(s.payouts), Basis: average},
-		{Name: v.say("report.sales"), Value: s.shareOfSales(), Basis: sales},
+		{Name: v.say("report.sales"), Value: shareOfSales(s), Basis: sales},
 		{Name: v.say("report.refused"), Value: percent(s.refused, s.requests, 1), Basis: v.say("report.refused.of", "refused", showCount(s.refused), "requests", showCount(s.requests))},
 	}
 }
@@ -178,7 +178,7 @@ func (r *reportView) trend(v *visit, unit string, groups []types.StatisticsGroup
 		for _, g := range groups {
 			net[g.Group] = minorOf(g.Booked.Net)
 		}
-		names, parts := p.split(unit)
+		names, parts := split(p, unit)
 		for i, name := range names {
 			points = append(points, point{Name: name, Href: r.link("/records", parts[i], "booked", "yes"), minor: net[name]})
 		}
@@ -193,5 +193,5 @@ func (r *reportView) trend(v *visit, unit string, groups []types.StatisticsGroup
 			points[i].Tick = points[i].Name[len("2006-"):]
 		}
 	}
-	return v.chart(v.say("report.trend."+unit), r.Currency, points)
+	return newChart(v, v.say("report.trend."+unit), r.Currency, points)
 }

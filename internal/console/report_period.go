@@ -27,10 +27,10 @@ func monthsUpTo(day time.Time, n int) period {
 }
 
 // reportPeriod reads from and to, or else month. The default is the current month.
-func (v *visit) reportPeriod() (p period, err error) {
+func reportPeriod(v *visit) (p period, err error) {
 	now := v.c.now().In(v.zone)
 	from, to := strings.TrimSpace(v.FormValue("from")), strings.TrimSpace(v.FormValue("to"))
-	if from+to+v.FormValue("month") == "" && v.isSampleShop() {
+	if from+to+v.FormValue("month") == "" && isSampleShop(v) {
 		return periodOf(report.LastDays(now, sampleReportDays)), nil
 	}
 	if from+to == "" {
@@ -46,7 +46,7 @@ func (v *visit) reportPeriod() (p period, err error) {
 	if p.end, err = time.Parse(time.DateOnly, cmp.Or(to, now.Format(time.DateOnly))); err != nil {
 		return p, v.wrong("records.day", "day", to)
 	}
-	if p.end = p.end.AddDate(0, 0, 1); p.days() < 1 || p.end.After(p.start.AddDate(maxReportYears, 0, 0)) {
+	if p.end = p.end.AddDate(0, 0, 1); days(p) < 1 || p.end.After(p.start.AddDate(maxReportYears, 0, 0)) {
 		return p, v.wrong("report.span.wrong", "years", maxReportYears)
 	}
 	return p, nil
@@ -66,20 +66,20 @@ func (p period) Month() string {
 	return p.start.Format(monthLayout)
 }
 
-func (p period) last() time.Time { return p.end.AddDate(0, 0, -1) }
+func last(p period) time.Time { return p.end.AddDate(0, 0, -1) }
 
 func (p period) span() report.Period { return report.Period{Start: p.start, End: p.end} }
 
 func periodOf(p report.Period) period { return period{p.Start, p.End} }
 
-func (p period) days() int { return p.span().Days() }
+func days(p period) int { return p.span().Days() }
 
 func (p period) months() int { return p.span().Months() }
 
-func (p period) shift(n int) period { return periodOf(p.span().Shift(n)) }
+func shift(p period, n int) period { return periodOf(p.span().Shift(n)) }
 
 // split returns the period's days or months, with the names that the statistics give them.
-func (p period) split(by string) (names []string, periods []period) {
+func split(p period, by string) (names []string, periods []period) {
 	for at := p.start; at.Before(p.end); {
 		name, next := at.Format(time.DateOnly), at.AddDate(0, 0, 1)
 		if by == "month" {
@@ -94,19 +94,19 @@ func (p period) split(by string) (names []string, periods []period) {
 }
 
 // query is the period as the report and the records read it.
-func (p period) query() url.Values {
+func query(p period) url.Values {
 	if p.Month() != "" {
 		return url.Values{"month": {p.Month()}}
 	}
 	return url.Values{"from": {p.From()}, "to": {p.To()}}
 }
 
-func (p period) name(v *visit) string {
+func name(p period, v *visit) string {
 	switch {
-	case p.days() == 1:
+	case days(p) == 1:
 		return p.From()
 	case p.months() == 0:
 		return v.say("report.span", "from", p.From(), "to", p.To())
 	}
-	return cmp.Or(p.Month(), v.say("report.span", "from", p.start.Format(monthLayout), "to", p.last().Format(monthLayout)))
+	return cmp.Or(p.Month(), v.say("report.span", "from", p.start.Format(monthLayout), "to", last(p).Format(monthLayout)))
 }

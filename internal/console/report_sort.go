@@ -44,7 +44,7 @@ func (r *reportView) headings(v *visit) map[string]choice {
 	return all
 }
 
-func (s reportSum) figure(sort string) int64 {
+func figureOf(s reportSum, sort string) int64 {
 	switch sort {
 	case report.SortPayouts:
 		return s.payouts
@@ -78,7 +78,7 @@ func (r *reportView) sorted(groups []types.StatisticsGroup) []types.StatisticsGr
 		if r.Sort == sortTime || rankedByAPI(r.By) {
 			return 0
 		}
-		return cmp.Or(cmp.Compare(b.sum.figure(r.Sort), a.sum.figure(r.Sort)), cmp.Compare(b.sum.net, a.sum.net))
+		return cmp.Or(cmp.Compare(figureOf(b.sum, r.Sort), figureOf(a.sum, r.Sort)), cmp.Compare(b.sum.net, a.sum.net))
 	})
 	sorted := make([]types.StatisticsGroup, len(rows))
 	for i, row := range rows {

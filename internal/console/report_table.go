@@ -19,7 +19,7 @@ import (
 // groupsShown items or customers are listed at first, and moreGroupsShown on request. The download has more.
 const groupsShown, moreGroupsShown = 10, 200
 
-func (v *visit) rowLimit(by string) int {
+func rowLimit(v *visit, by string) int {
 	if by == "rule" || v.FormValue("more") != "" {
 		return moreGroupsShown
 	}
@@ -62,25 +62,25 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 			Name: name, Href: r.link("/records", p, filter...), Bar: s.net,
 			Amount: shownIn(s.net, r.Currency), Payouts: showCount(s.payouts), Share: percent(s.net, total.net, 1), Refused: showCount(s.refused),
 		}
-		if s.booked() {
+		if asBooked(s.bookedSum) {
 			out.Href += "&booked=yes"
 		}
 		if s.refused > 0 { // a refused request may be in any currency
 			out.RefusedHref = r.link("/records", p, append(filter, "status", string(domain.Refused), "currency", r.Currency)...)
 		}
 		if r.Sort == report.SortPayouts || r.Sort == report.SortRefused || r.Sort == sortRequested {
-			out.Bar = s.figure(r.Sort)
+			out.Bar = figureOf(s, r.Sort)
 		}
 		switch {
 		case t.ByTime:
-			out.Share = s.shareOfSales()
+			out.Share = shareOfSales(s)
 		case t.ByRule:
 			out.Href, out.Amount, out.Share = out.RefusedHref, shownIn(s.refusedAmount, r.Currency), percent(s.refused, total.refused, 1)
 		}
 		return out
 	}
 	t.Total = row(v.say("report.total"), total, r.Period)
-	names, periods := r.Period.split(r.By)
+	names, periods := split(r.Period, r.By)
 	groups = r.sorted(groups)
 	if r.All && (r.By == "merchant" || r.By == "agent") { // a platform has thousands
 		groups, t.Pager = pageOf(v, groups)
@@ -107,12 +107,12 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !hasText("report.without."+r.By) { // no filter selects these
 			one.Href, one.RefusedHref, one.Bar = "", "", 0
 		}
-		if g.Others > 0 && rankedByAPI(r.By) && v.rowLimit(r.By) == groupsShown {
+		if g.Others > 0 && rankedByAPI(r.By) && rowLimit(v, r.By) == groupsShown {
 			one.Href = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "more", "yes") + "#groups"
 		}
 		t.Rows, t.Longest = append(t.Rows, one), max(t.Longest, one.Bar)
 	}
-	for _, c := range v.countRows(found.Groups) {
+	for _, c := range countRows(v, found.Groups) {
 		signed := strings.NewReplacer("-", "−").Replace
 		t.Rows = append(t.Rows, reportRow{
 			Name: c.name, Rest: true, Payouts: signed(showCount(c.payouts)), Refused: signed(showCount(c.refused)),
@@ -137,11 +137,11 @@ func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
 	case g.Group == "":
 		return "–"
 	case r.By == "reason":
-		return v.reason(g.Group)
+		return reasonName(v, g.Group)
 	case r.By == "agent":
-		return v.requesters([]types.StatisticsGroup{g})(g.Group)
+		return requesters(v, []types.StatisticsGroup{g})(g.Group)
 	case r.By == "rule":
-		return v.ruleName(g.Group)
+		return ruleName(v, g.Group)
 	}
 	return g.Group
 }
@@ -149,14 +149,14 @@ func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
 // customerName returns a customer's masked account, or else their label, which is all that statistics have.
 func (r *reportView) customerName(v *visit, label string) string {
 	filter := client.PayoutFilter{CustomerLabel: label, Currency: r.Currency, On: client.Days{From: r.Period.From(), Before: r.Period.end.Format(time.DateOnly)}}
-	found, err := v.covered().PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+	found, err := covered(v).PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
 	if err != nil || len(found.Payouts) == 0 || isErased(found.Payouts[0].Customer) {
 		return label
 	}
 	return found.Payouts[0].Customer
 }
 
-func (v *visit) ruleName(code string) string {
+func ruleName(v *visit, code string) string {
 	return capital(v.lang, explain.Title(v.lang, domain.Rule(code)))
 }
 
@@ -213,7 +213,7 @@ func (r *reportView) download(v *visit) (any, error) {
 		}
 		rows = append(rows, row)
 	}
-	for _, c := range v.countRows(found.Groups) {
+	for _, c := range countRows(v, found.Groups) {
 		row := downloadRow{name: c.name, onlyCounts: true}
 		row.payouts, row.refused = c.payouts, c.refused
 		rows = append(rows, row)
@@ -229,5 +229,5 @@ func (r *reportView) download(v *visit) (any, error) {
 		return nil, err
 	}
 	name := fmt.Sprintf("%s-by-%s-%s-%s.csv", cmp.Or(v.merchant.ID(), r.Currency), r.By, r.Period.From(), r.Period.To())
-	return v.sendFile(strings.ReplaceAll(name, "/", "-"), "text/csv; charset=utf-8", file.Bytes())
+	return sendFile(v, strings.ReplaceAll(name, "/", "-"), "text/csv; charset=utf-8", file.Bytes())
 }

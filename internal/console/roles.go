@@ -110,8 +110,8 @@ var rolesHandler = handler{
 	of: &rolesPage, actions: []string{"switch"},
 	get: showRoles,
 	post: func(v *visit) (any, error) {
-		if err := v.useRole(roleIn(v.PostFormValue("as"))); err != nil {
-			return v.roleChoices(), err
+		if err := useRole(v, roleIn(v.PostFormValue("as"))); err != nil {
+			return roleChoices(v), err
 		}
 		return redirect(inside(v.PostFormValue("to"))), nil
 	},
@@ -130,29 +130,29 @@ type roleChoice struct {
 }
 
 func showRoles(v *visit) (any, error) {
-	view := v.roleChoices()
+	view := roleChoices(v)
 	if v.ownShop != "" && !v.hasOtherRoles() {
 		return redirect(view.To), nil
 	}
 	return view, nil
 }
 
-func (v *visit) roleChoices() *rolesView {
+func roleChoices(v *visit) *rolesView {
 	view := &rolesView{To: inside(v.FormValue("to"))}
 	for _, m := range v.caller.Roles {
-		view.Roles = append(view.Roles, roleChoice{m, roleValue(m), m == v.role(), v.workplaceName(m.Merchant)})
+		view.Roles = append(view.Roles, roleChoice{m, roleValue(m), m == v.role(), workplaceName(v, m.Merchant)})
 	}
 	return view
 }
 
 // workplaceName also knows the shops that the person can read only in another role.
-func (v *visit) workplaceName(id string) string {
+func workplaceName(v *visit, id string) string {
 	for _, shop := range v.otherShops() {
 		if shop.merchant.ID() == id {
 			return shop.shopName()
 		}
 	}
-	return v.merchantName(id)
+	return merchantName(v, id)
 }
 
 func roleValue(m types.Membership) string {
@@ -169,7 +169,7 @@ func roleIn(value string) types.Membership {
 }
 
 // useRole makes the browser's next requests use another role of its session.
-func (v *visit) useRole(m types.Membership) error {
+func useRole(v *visit, m types.Membership) error {
 	session, err := v.api.SwitchRole(v.Context(), types.RoleSwitch(m))
 	if err == nil {
 		v.c.keepToken(v.w, v.Request, session.Token, &session.ExpiresAt)
@@ -179,7 +179,7 @@ func (v *visit) useRole(m types.Membership) error {
 
 // asOwner makes the administrator the owner of a merchant too, and returns the API as that owner.
 // The browser keeps its role.
-func (v *visit) asOwner(merchant string) (client.Merchant, error) {
+func asOwner(v *visit, merchant string) (client.Merchant, error) {
 	if _, err := v.api.Merchant(merchant).AssumeOwnership(v.Context()); err != nil {
 		return client.Merchant{}, err
 	}

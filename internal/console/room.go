@@ -60,7 +60,7 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, beca
 	if err != nil {
 		return nil, err
 	}
-	r := v.withAllowance(v.roomWithin(&limits), limits)
+	r := addAllowance(v, roomWithin(v, &limits), limits)
 	if r.Obstacle != nil || !p.offersReason() {
 		return r, nil
 	}
@@ -68,7 +68,7 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, beca
 	if err != nil {
 		return nil, err
 	}
-	if own := v.roomWithin(&limits); own.Most != nil {
+	if own := roomWithin(v, &limits); own.Most != nil {
 		r.Most, r.Freely, r.From, r.Limits = own.Most, own.Freely, own.From, own.Limits
 	}
 	return r, nil
@@ -80,7 +80,7 @@ func (p *payView) offersReason() bool {
 
 // claimReview returns the limit for typed accounts if it may stop an agent's payout later, and nil otherwise.
 // Whoever has seen a claim link could enter the account, so the claim counts as typed by them.
-func (v *visit) claimReview(order *types.Order, r *room) *types.Money {
+func claimReview(v *visit, order *types.Order, r *room) *types.Money {
 	policy := v.deciding
 	byLink := policy.PayeeSource == domain.PayeeSourceClaim && policy.ClaimLinksToStaff && order.Payee == ""
 	controlled := v.caller.Role == string(domain.RoleAgent) && policy.PayeeNotOnOrder == domain.PayeeRequireApproval
@@ -132,7 +132,7 @@ func (r *room) Help(lang explain.Lang) string {
 	return say(lang, "pay.room.from", "limits", text, "from", from)
 }
 
-func (v *visit) roomWithin(limits *types.PayoutLimits) *room {
+func roomWithin(v *visit, limits *types.PayoutLimits) *room {
 	currency := domain.Currency(v.about.Profile.Currency)
 	r := &room{Marked: limits.CustomerMarked, Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
 	r.PayeeAbsent, r.PayeeDoubtful, r.NoRail = limits.PayeeAbsent, limits.PayeeDoubtful, limits.NoRail

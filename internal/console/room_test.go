@@ -30,12 +30,12 @@ func (s *site) publish(change func(*domain.Policy)) {
 }
 
 // roomOf is what the page for an order shows the agent.
-func (s *site) roomOf(order string) *room {
+func roomOf(s *site, order string) *room {
 	s.t.Helper()
-	return s.payViewOf(url.Values{"order": {order}}).Room
+	return payViewOf(s, url.Values{"order": {order}}).Room
 }
 
-func (s *site) payViewOf(query url.Values) *payView {
+func payViewOf(s *site, query url.Values) *payView {
 	s.t.Helper()
 	r := httptest.NewRequestWithContext(s.t.Context(), http.MethodGet, Root+"/pay?"+query.Encode(), nil)
 	v := &visit{Request: r, c: s.consoles[0], w: httptest.NewRecorder(), page: &payPage, lang: explain.English}
@@ -43,7 +43,7 @@ func (s *site) payViewOf(query url.Values) *payView {
 	if err := v.meet(); err != nil {
 		s.t.Fatal(err)
 	}
-	view := v.payView()
+	view := newPayView(v)
 	if err := view.prepare(v); err != nil {
 		s.t.Fatal(err)
 	}
@@ -91,7 +91,7 @@ func TestLimitsShownAreDecided(t *testing.T) {
 		{"empty wallet", debit("0.05"), -1, -1},
 	} {
 		c.change()
-		r := s.roomOf("o1")
+		r := roomOf(s, "o1")
 		fen := func(m *types.Money) int64 {
 			if m == nil {
 				return -1
@@ -129,7 +129,7 @@ func TestCorrectionIsOfferedWithAnEmptyWallet(t *testing.T) {
 	if _, err := s.As(apitest.Platform).Merchant("m1").Debit(t.Context(), rest); err != nil {
 		t.Fatal(err)
 	}
-	if r := s.roomOf("o1"); r.Obstacle != nil || r.Most == nil || r.Most.Amount != "12.30" {
+	if r := roomOf(s, "o1"); r.Obstacle != nil || r.Most == nil || r.Most.Amount != "12.30" {
 		t.Errorf("shows at most %v with the obstacle %+v, want 12.30", r.Most, r.Obstacle)
 	}
 }

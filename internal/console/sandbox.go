@@ -41,7 +41,7 @@ func (c *Console) sandboxNotice(r *http.Request) *sandboxNotice {
 }
 
 // sandboxCode is the code of a payout's simulated SMS, or "" if the API does not show it.
-func (v *visit) sandboxCode(payout string) string {
+func sandboxCode(v *visit, payout string) string {
 	sms, err := v.merchant.SandboxCode(v.Context(), payout)
 	if err != nil && !client.IsNotFound(err) {
 		v.c.o.Log.WarnContext(v.Context(), "console: cannot get the simulated SMS", "error", err)
@@ -73,7 +73,7 @@ func (c *Console) fromSandbox(merchant string, mode livemode.Mode, issued time.T
 func isTestPayout(p *types.Payout) bool { return p.Simulated && !p.Imported }
 
 // voidTests voids the tests of a merchant that is live already.
-func (v *visit) voidTests() error {
+func voidTests(v *visit) error {
 	merchant := v.text("subject")
 	if err := v.confirm(confirmation{Action: "void_tests", Danger: true, Everywhere: true, Facts: []keyValue{v.fact("merchant", merchant)}}); err != nil {
 		return err

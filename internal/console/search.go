@@ -43,7 +43,7 @@ func showSearch(v *visit) (any, error) {
 	if utf8.RuneCountInString(view.Query) > maxQuery {
 		return view, v.wrongField("q", "search.long", "n", maxQuery)
 	}
-	if to, err := v.findCase(view.Query); err != nil {
+	if to, err := findCase(v, view.Query); err != nil {
 		return view, err
 	} else if to != "" {
 		return redirect(to), nil
@@ -71,7 +71,7 @@ func showSearch(v *visit) (any, error) {
 		return view, nil
 	}
 	if !everywhere {
-		view.Elsewhere = v.ordersElsewhere(view.Query, "elsewhere.open", orderAddress)
+		view.Elsewhere = ordersElsewhere(v, view.Query, "elsewhere.open", orderAddress)
 	}
 	if err := view.addOrders(v, scope, everywhere); err != nil {
 		return view, err
@@ -80,7 +80,7 @@ func showSearch(v *visit) (any, error) {
 }
 
 func (s *searchView) setPayouts(v *visit, found *types.Payouts, everywhere bool) {
-	s.Head, s.Payouts = v.payoutsHead(found.Totals), v.recordRows(found.Payouts)
+	s.Head, s.Payouts = payoutsHead(v, found.Totals), recordRows(v, found.Payouts)
 	for i := range s.Payouts {
 		if row := &s.Payouts[i]; everywhere {
 			row.Href += "?merchant=" + url.QueryEscape(row.Merchant)
@@ -129,7 +129,7 @@ func customerFound(query string, found *types.Payouts) string {
 type orderMatches types.StoredOrders
 
 // findOrders is the search for an order behind Pay, Records and the search box.
-func (v *visit) findOrders(scope client.Merchant, text string, limit int) (orderMatches, error) {
+func findOrders(v *visit, scope client.Merchant, text string, limit int) (orderMatches, error) {
 	found, err := scope.SearchOrders(v.Context(), text, client.Page{Limit: limit})
 	if own := v.merchant.ID(); err == nil && own != "" && own != scope.ID() { // only one merchant's records can be searched so
 		ofOwn, _ := v.merchant.SearchOrders(v.Context(), text, client.Page{Limit: limit}) // the page has the other results
@@ -145,16 +145,16 @@ func (m orderMatches) numbers() (all []string) {
 	return append(all, m.Unstored...)
 }
 
-// isCertain reports whether there is one match, and not by part of a nickname.
-func (m orderMatches) isCertain() bool { return len(m.Orders)+len(m.Unstored) == 1 && !m.Partial }
+// isOnlyMatch reports whether there is one match, and not by part of a nickname.
+func isOnlyMatch(m orderMatches) bool { return len(m.Orders)+len(m.Unstored) == 1 && !m.Partial }
 
 // ordersFound is how many of a customer's newest orders are listed above their payouts.
 const ordersFound = 10
 
 func (s *searchView) addOrders(v *visit, scope client.Merchant, everywhere bool) error {
-	found, err := v.findOrders(scope, s.Query, ordersFound)
+	found, err := findOrders(v, scope, s.Query, ordersFound)
 	for _, o := range found.Orders {
-		row := v.orderRow(o)
+		row := newOrderRow(v, o)
 		if everywhere {
 			row.Shop, row.Placed = s.atMerchant(v, o.Merchant, o.PlacedAt)
 		}

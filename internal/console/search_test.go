@@ -13,7 +13,7 @@ import (
 )
 
 // railID is the provider's reference of a paid payout.
-func (s *site) railID(no string) string {
+func railID(s *site, no string) string {
 	s.t.Helper()
 	history, err := s.As(apitest.Owner).Merchant("m1").PayoutEvents(s.t.Context(), no)
 	if err != nil {
@@ -35,7 +35,7 @@ func TestSearch(t *testing.T) {
 	first, second := s.pay("o1", "12.30"), s.pay("o2", "4.00")
 	link := regexp.MustCompile(`class="no"><a href="/console/records/([A-Z0-9]+)`)
 	agent, platform := s.as(apitest.Agent), s.as(apitest.Platform)
-	for query, want := range map[string]string{"o1": first, " BUYER-o2 ": second, s.railID(second): second, "o": "", `"<b>' OR 1=1`: ""} {
+	for query, want := range map[string]string{"o1": first, " BUYER-o2 ": second, railID(s, second): second, "o": "", `"<b>' OR 1=1`: ""} {
 		for _, b := range []*browser{agent, platform} {
 			page, got := b.get("/console/search?q="+url.QueryEscape(query)), ""
 			for _, m := range link.FindAllStringSubmatch(page.html, -1) {

@@ -24,7 +24,7 @@ var serviceHandler = handler{
 	of: &servicePage, actions: []string{"open", "suspend", "resume", "close"},
 	get: showService,
 	post: func(v *visit) (any, error) {
-		err := v.actOnService()
+		err := actOnService(v)
 		if err == nil {
 			return v.goTo(Root + "/service")
 		}
@@ -36,20 +36,20 @@ var serviceHandler = handler{
 	},
 }
 
-func (v *visit) actOnService() (err error) {
+func actOnService(v *visit) (err error) {
 	m, ctx, key := v.merchant, v.Context(), v.key("")
 	switch v.action() {
 	case "open":
 		if v.PostFormValue("read") == "" {
 			return v.wrongField("read", "service.tick")
 		}
-		_, err = m.AcceptAgreement(ctx, v.openingTyped(), key)
+		_, err = m.AcceptAgreement(ctx, openingTyped(v), key)
 	case "suspend":
 		_, err = m.SuspendService(ctx, v.PostFormValue("why"), key)
 	case "resume":
 		_, err = m.ResumeService(ctx, key)
 	case "close":
-		err = v.confirm(confirmation{Action: "close", Amount: &v.about.Held, Danger: true, Warning: v.leavingWarning(), Facts: []keyValue{
+		err = v.confirm(confirmation{Action: "close", Amount: &v.about.Held, Danger: true, Warning: leavingWarning(v), Facts: []keyValue{
 			v.entered("payment.why", "why"),
 		}})
 		if err != nil && v.about.Service.State != "closed" { // a repetition finds it closed
@@ -63,7 +63,7 @@ func (v *visit) actOnService() (err error) {
 }
 
 // leavingWarning says what the merchant's customers still wait for; "" if nothing.
-func (v *visit) leavingWarning() string {
+func leavingWarning(v *visit) string {
 	left, err := v.merchant.Outstanding(v.Context())
 	if err != nil {
 		v.c.o.Log.InfoContext(v.Context(), "console: cannot add up outstanding work", "error", err)
@@ -91,7 +91,7 @@ type serviceView struct {
 
 func showService(v *visit) (any, error) {
 	view := &serviceView{Form: v.newForm(), SingleShop: v.isSingleShop(), Service: v.about.Service, Since: v.at(v.about.Service.AgreedAt)}
-	obstacles, err := v.obstacles()
+	obstacles, err := obstacles(v)
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func showService(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view.AskCover, view.OwnShop = v.offersCover(policy), v.administrator != nil
+	view.AskCover, view.OwnShop = offersCover(v, policy), v.administrator != nil
 	wanted := ""
 	obstacles.Failures = slices.DeleteFunc(obstacles.Failures, func(f types.Failure) bool {
 		if f.Rule == string(domain.RuleAgreementRequired) {
@@ -127,13 +127,13 @@ func showService(v *visit) (any, error) {
 }
 
 // obstacles are the rules that stand between the merchant and any payout, as a refusal. There may be none.
-func (v *visit) obstacles() (*types.Problem, error) {
+func obstacles(v *visit) (*types.Problem, error) {
 	limits, err := v.merchant.PayoutLimits(v.Context(), "", "")
 	return &types.Problem{Status: http.StatusUnprocessableEntity, Failures: limits.Obstacles}, err
 }
 
-// policy is the one that the merchant is under.
-func (v *visit) policy() (p domain.Policy, err error) {
+// adoptedPolicy is the one that the merchant is under.
+func adoptedPolicy(v *visit) (p domain.Policy, err error) {
 	in, err := v.api.Policy(v.Context(), v.about.Profile.Policy)
 	if err == nil {
 		p, err = policyIn(&in)

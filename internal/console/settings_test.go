@@ -60,7 +60,7 @@ func withProviders(o *api.Options, m *fakeMessaging) {
 }
 
 // suspendWithWebhook is a ledger state. The webhook's endpoint ends it at the first event.
-func (s *formSite) suspendWithWebhook() {
+func suspendWithWebhook(s *formSite) {
 	s.openShop()
 	endpoint := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusGone) }))
 	s.t.Cleanup(endpoint.Close)
@@ -75,7 +75,7 @@ func (s *formSite) suspendWithWebhook() {
 }
 
 // press submits a form with a new idempotency key.
-func (b *browser) press(path, action string, pairs ...string) shown {
+func press(b *browser, path, action string, pairs ...string) shown {
 	b.s.t.Helper()
 	return b.post(path, append(pairs, "key", client.NewKey(), "merchant", "m1", "do", action)...)
 }
@@ -105,8 +105,8 @@ func TestWebhookPages(t *testing.T) {
 	defer endpoint.Close()
 	b := s.as(apitest.Owner)
 
-	b.press(webhooksPath, "add", "address", "not a URL", "form_name", "add").has(t, english("webhooks.address.wrong"))
-	secret := textAt(t, b.press(webhooksPath, "add", "address", endpoint.URL, "types", "WalletCredited", "types", "AgentAdded"), "secret")
+	press(b, webhooksPath, "add", "address", "not a URL", "form_name", "add").has(t, english("webhooks.address.wrong"))
+	secret := textAt(t, press(b, webhooksPath, "add", "address", endpoint.URL, "types", "WalletCredited", "types", "AgentAdded"), "secret")
 	all, err := s.owner().Webhooks(ctx)
 	if err != nil || len(all.Webhooks) != 1 || !strings.HasPrefix(secret, "whsec_") {
 		t.Fatal(all, secret, err)
@@ -115,7 +115,7 @@ func TestWebhookPages(t *testing.T) {
 	if page := b.get(at); strings.Contains(page.html, secret) || !strings.Contains(page.html, `value="AgentAdded" checked`) {
 		t.Errorf("the page shows the secret, or saving it would drop an event type: %s", page.html)
 	}
-	if got := textAt(t, b.press(at, "test"), "tested"); !strings.Contains(got, "200") {
+	if got := textAt(t, press(b, at, "test"), "tested"); !strings.Contains(got, "200") {
 		t.Errorf("the test shows %q", got)
 	}
 
@@ -129,17 +129,17 @@ func TestWebhookPages(t *testing.T) {
 	})
 	from := fmt.Sprint(delivered.Position, " ", delivered.Event)
 	b.get(at).has(t, `<option value="`+from+`">`)
-	b.confirmed(b.press(at, "replay", "from", from))
+	b.confirmed(press(b, at, "replay", "from", from))
 	poll.Until(t, "the event arrives again", func() bool {
 		mu.Lock()
 		defer mu.Unlock()
 		return len(credits) >= 2 && !slices.ContainsFunc(credits, func(id string) bool { return id != delivered.Event })
 	})
 
-	if rotated := textAt(t, b.confirmed(b.press(at, "rotate")), "secret"); rotated == secret || !strings.HasPrefix(rotated, "whsec_") {
+	if rotated := textAt(t, b.confirmed(press(b, at, "rotate")), "secret"); rotated == secret || !strings.HasPrefix(rotated, "whsec_") {
 		t.Errorf("the secret after rotation is %q", rotated)
 	}
-	removal := b.press(at, "remove")
+	removal := press(b, at, "remove")
 	for range 2 {
 		if got := b.confirmed(removal); got.status != http.StatusOK || got.at != webhooksPath {
 			t.Errorf("removal: %d at %s", got.status, got.at)
@@ -156,14 +156,14 @@ func TestProviderTests(t *testing.T) {
 	b := newSiteWith(t, func(o *api.Options) { withProviders(o, providers) }, nil).as(apitest.Platform)
 	const health, notifications = "/console/platform/health", "/console/platform/notifications"
 	b.get(health).lacks(t, english("test.failing"))
-	failed := b.press(health, "test_rails")
+	failed := press(b, health, "test_rails")
 	failed.has(t, "no permission", english("test.failing"), english("health.missing"))
-	if got := b.press(health, "test_sms", "phone", "12"); got.status != http.StatusBadRequest {
+	if got := press(b, health, "test_sms", "phone", "12"); got.status != http.StatusBadRequest {
 		t.Errorf("an invalid number: %d", got.status)
 	}
-	b.press(health, "test_sms", "phone", "13800138000").has(t, english("sms.test.sent"))
-	b.press(notifications, "test", "channel", "support").has(t, english("test.accepted"))
-	b.press(notifications, "test", "channel", "books").has(t, "the mailbox is full", english("test.failing"))
+	press(b, health, "test_sms", "phone", "13800138000").has(t, english("sms.test.sent"))
+	press(b, notifications, "test", "channel", "support").has(t, english("test.accepted"))
+	press(b, notifications, "test", "channel", "books").has(t, "the mailbox is full", english("test.failing"))
 	for recipient, want := range map[string]bool{"13800138000": true, "support": true, "12": false} {
 		if _, sent := providers.sentTo.Load(recipient); sent != want {
 			t.Errorf("sent to %s: %t", recipient, sent)
@@ -180,14 +180,14 @@ func TestPlatformSuspends(t *testing.T) {
 		s.must(nil, err)
 		return fmt.Sprint(service.State, " ", service.SuspendedByPlatform)
 	}
-	platform.confirmed(platform.press(shopsPath+"m1", "suspend", "why", "fake orders"))
+	platform.confirmed(press(platform, shopsPath+"m1", "suspend", "why", "fake orders"))
 	if page := owner.get("/console/service"); !strings.Contains(textAt(t, page, "suspension"), "fake orders") || strings.Contains(page.html, `value="resume"`) {
 		t.Errorf("the owner sees no reason, or a button to resume: %s", page.html)
 	}
-	if got := owner.press("/console/service", "resume"); got.status < http.StatusBadRequest || state() != "suspended true" {
+	if got := press(owner, "/console/service", "resume"); got.status < http.StatusBadRequest || state() != "suspended true" {
 		t.Errorf("the owner resumes: %d, %s", got.status, state())
 	}
-	platform.confirmed(platform.press(shopsPath+"m1", "reinstate"))
+	platform.confirmed(press(platform, shopsPath+"m1", "reinstate"))
 	if state() != "open false" {
 		t.Errorf("after reinstatement: %s", state())
 	}

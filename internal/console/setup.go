@@ -27,7 +27,7 @@ var setupHandler = handler{
 		if err != nil {
 			return nil, err
 		}
-		next, err := v.startShop(view)
+		next, err := startShop(v, view)
 		if err != nil {
 			return view, err
 		}
@@ -117,14 +117,14 @@ func showSetup(v *visit) (*setupView, error) {
 	if done["merchant"] && v.administrator == nil {
 		view.Owner = shopsPath + escape(v.merchant.ID())
 	}
-	if view.policy, err = v.policyOfShop(); err != nil || done["agreement"] || v.caller.User == "" || len(v.shops) > 1 {
+	if view.policy, err = policyOfShop(v); err != nil || done["agreement"] || v.caller.User == "" || len(v.shops) > 1 {
 		return view, err
 	}
 	return view, view.addAgreement(v)
 }
 
 // policyOfShop is the merchant's policy or, before there is a merchant, the one that it would get.
-func (v *visit) policyOfShop() (*types.PolicyVersion, error) {
+func policyOfShop(v *visit) (*types.PolicyVersion, error) {
 	all, err := v.api.Policies(v.Context())
 	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.about.Profile.Policy, policy.TemplateName) })
 	if err != nil || len(all.Policies) == 0 || i < 0 && v.merchant.ID() != "" {
@@ -141,7 +141,7 @@ func (s *setupView) addAgreement(v *visit) error {
 		if err != nil {
 			return err
 		}
-		version, s.AskCover = cmp.Or(p.AgreementVersion, version), v.offersCover(&p)
+		version, s.AskCover = cmp.Or(p.AgreementVersion, version), offersCover(v, &p)
 	}
 	agreement, err := v.api.Agreement(v.Context(), version)
 	if client.IsNotFound(err) {

@@ -23,16 +23,16 @@ var severalHandler = handler{
 	of: &severalPage, actions: []string{"judge", "ask"},
 	get: func(v *visit) (any, error) {
 		if v.URL.Query().Has("template") {
-			return v.sendBatchTemplate()
+			return sendBatchTemplate(v)
 		}
 		if v.PostFormValue("headings") != "" { // back from the confirmation, or an unknown action: the preview stays
-			return v.submitBatch(false)
+			return submitBatch(v, false)
 		}
-		return v.severalView(), nil
+		return newSeveralView(v), nil
 	},
-	post: func(v *visit) (any, error) { return v.submitBatch(v.action() == "ask") },
+	post: func(v *visit) (any, error) { return submitBatch(v, v.action() == "ask") },
 	again: func(v *visit) (any, error) {
-		page, err := v.submitBatch(false)
+		page, err := submitBatch(v, false)
 		if view, ok := page.(*severalView); ok && err == nil {
 			view.Changed = v.action() == "ask" && !view.isAsPreviewed(v)
 		}
@@ -41,8 +41,8 @@ var severalHandler = handler{
 }
 
 // submitBatch previews the form's table, or requests it if it is asked for as it was previewed.
-func (v *visit) submitBatch(ask bool) (any, error) {
-	view := v.severalView()
+func submitBatch(v *visit, ask bool) (any, error) {
+	view := newSeveralView(v)
 	content, err := view.given(v)
 	if err != nil {
 		return view, err
@@ -51,7 +51,7 @@ func (v *visit) submitBatch(ask bool) (any, error) {
 		view.batch, err = importer.ReadBatch(in, terms)
 		return view.batch.Sheet, err
 	})
-	view.Toggled = joinTicks(v.toggledTicks())
+	view.Toggled = joinTicks(toggledTicks(v))
 	if err != nil {
 		return view, err
 	}
@@ -111,21 +111,21 @@ func (s *severalView) isAsPreviewed(v *visit) bool {
 	return s.Sheet.Open() == 0 && v.PostFormValue("judged") == sent.digest()
 }
 
-// severalView is the page with the table that was submitted, if any.
-func (v *visit) severalView() *severalView {
-	codes, _ := v.allowedReasons() // the page works without the list
+// newSeveralView is the page with the table that was submitted, if any.
+func newSeveralView(v *visit) *severalView {
+	codes, _ := allowedReasons(v) // the page works without the list
 	var labels []string
 	for _, code := range codes {
-		labels = append(labels, v.reason(code))
+		labels = append(labels, reasonName(v, code))
 	}
 	return &severalView{Form: v.newForm(), Table: strings.ReplaceAll(v.PostFormValue("table"), "\r\n", "\n"), Reasons: strings.Join(labels, " / ")}
 }
 
 // sendBatchTemplate sends a table to fill in. Its byte order mark makes Excel read it as UTF-8.
-func (v *visit) sendBatchTemplate() (any, error) {
+func sendBatchTemplate(v *visit) (any, error) {
 	v.w.Header().Set("Content-Type", "text/csv; charset=utf-8")
 	v.w.Header().Set("Content-Disposition", `attachment; filename="payouts.csv"`)
-	rows, out := v.batchTemplate(), csv.NewWriter(v.w)
+	rows, out := batchTemplate(v), csv.NewWriter(v.w)
 	rows[0][0], out.UseCRLF = "\ufeff"+rows[0][0], true
 	for i, text := range rows[1] { // a reason's label is a user's text, and must not become a formula
 		rows[1][i] = strings.TrimLeft(text, "=+-@\t\r ")
@@ -197,7 +197,7 @@ func (s *severalView) request(v *visit) (any, error) {
 			return s, v.wrong("several.funded")
 		}
 	}
-	if err := v.confirmExemptRows(toPay, verdicts); err != nil {
+	if err := confirmExemptRows(v, toPay, verdicts); err != nil {
 		return s, err
 	}
 	options := []client.Option{v.key("")}
@@ -229,12 +229,12 @@ func (s *severalView) request(v *visit) (any, error) {
 const skippedShown = 20
 
 // confirmExemptRows asks for confirmation if any row would go out without an SMS code.
-func (v *visit) confirmExemptRows(rows []types.BatchRequest, answers []types.BatchRow) error {
+func confirmExemptRows(v *visit, rows []types.BatchRequest, answers []types.BatchRow) error {
 	var all, exempt []types.Money
 	var marked []judgedRow
 	for i, a := range answers {
 		all = append(all, rows[i].Money)
-		if row := newJudgedRow(&rows[i], a); a.Problem == nil && row.notOnOrder() {
+		if row := newJudgedRow(&rows[i], a); a.Problem == nil && notOnOrder(row) {
 			marked = append(marked, row)
 		}
 		if a.Status == string(domain.Authorized) {
@@ -244,8 +244,8 @@ func (v *visit) confirmExemptRows(rows []types.BatchRequest, answers []types.Bat
 	if len(exempt) == 0 {
 		return nil
 	}
-	total := v.sum(all)
-	atOnce, err := showMoney(v.sum(exempt))
+	total := sumAmounts(v, all)
+	atOnce, err := showMoney(sumAmounts(v, exempt))
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // shopsBatch writes an invented list of payouts, and returns its path.
-func (s *clearingSite) shopsBatch() string {
+func shopsBatch(s *clearingSite) string {
 	book := excelize.NewFile()
 	defer book.Close()
 	for i, line := range []string{
@@ -47,7 +47,7 @@ func TestShopsOwnBatchInBrowser(t *testing.T) {
 	choose := func(name, value string) { wang.run(chromedp.SetValue(chromedp.CSS("#f-"+name), value)) }
 	upload := func() {
 		wang.open(Root + "/several")
-		wang.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{s.shopsBatch()}))
+		wang.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{shopsBatch(s)}))
 		wang.press("button[value=judge]")
 	}
 	ticked := func(want string) {
@@ -79,7 +79,7 @@ func TestShopsOwnBatchInBrowser(t *testing.T) {
 	wang.press("button[value=ask]")
 	wang.sees("申请打款 3 笔，合计 ¥30.00")
 	wang.press("button[value=ask]")
-	if got, want := s.batchPayouts(), []string{"b1 8.00 price_difference", "b2 15.00 other", "b6 7.00 shipping"}; !slices.Equal(got, want) {
+	if got, want := batchPayouts(s.formSite.site), []string{"b1 8.00 price_difference", "b2 15.00 other", "b6 7.00 shipping"}; !slices.Equal(got, want) {
 		t.Fatalf("requested %q, want %q", got, want)
 	}
 

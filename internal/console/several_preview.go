@@ -28,7 +28,7 @@ func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
 // UnpaidPayouts lists the payouts of the row's order that it leaves unpaid.
 func (r judgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Unpaid), ", ") }
 
-func (r judgedRow) notOnOrder() bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
+func notOnOrder(r judgedRow) bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
 
 // previewRow is a line of a batch as the preview shows it.
 type previewRow struct {
@@ -59,7 +59,7 @@ func (r *previewRow) urgency() int {
 		return 1
 	case r.Doubtful, r.Unpaid != nil, r.Rejection != "", r.OtherPayouts != nil:
 		return 2
-	case r.notOnOrder(), r.NeedsApproval, r.RefundOpen, r.request == nil:
+	case notOnOrder(r.judgedRow), r.NeedsApproval, r.RefundOpen, r.request == nil:
 		return 3
 	}
 	return 4
@@ -78,14 +78,14 @@ func (s *severalView) previewRows(v *visit) (all []*previewRow) {
 		row.judgedRow = newJudgedRow(q, types.BatchRow{})
 		row.Line = s.Sheet.line(read.Line)
 		if r.isOffered() {
-			row.request, row.Reason = q, v.reason(q.Reason)
+			row.request, row.Reason = q, reasonName(v, q.Reason)
 		}
 	}
 	return all
 }
 
 // check decides each of some rows behind those before it, and records nothing.
-func (v *visit) check(rows []*previewRow) error {
+func check(v *visit, rows []*previewRow) error {
 	if len(rows) == 0 {
 		return nil
 	}
@@ -106,14 +106,14 @@ func (v *visit) check(rows []*previewRow) error {
 func (s *severalView) judge(v *visit) error {
 	all := s.previewRows(v)
 	rows := slices.DeleteFunc(slices.Clone(all), func(r *previewRow) bool { return r.request == nil })
-	if err := v.check(rows); err != nil {
+	if err := check(v, rows); err != nil {
 		return err
 	}
-	rejections, err := v.rejectionsByOrder(len(rows))
+	rejections, err := rejectionsByOrder(v, len(rows))
 	if err != nil {
 		return err
 	}
-	toggled := v.toggledTicks()
+	toggled := toggledTicks(v)
 	for _, r := range rows {
 		r.Rejection = rejections[r.request.OrderNo].text
 		r.holdDoubtful(v)
@@ -123,7 +123,7 @@ func (s *severalView) judge(v *visit) error {
 		slices.SortStableFunc(all, func(a, b *previewRow) int { return a.urgency() - b.urgency() })
 	}
 	if ticked := slices.DeleteFunc(slices.Clone(rows), func(r *previewRow) bool { return !r.Ticked }); len(ticked) < len(rows) {
-		if err := v.check(ticked); err != nil { // the others use up no limit
+		if err := check(v, ticked); err != nil { // the others use up no limit
 			return err
 		}
 	}
@@ -157,7 +157,7 @@ func (s *severalView) count(v *visit, rows []*previewRow) {
 			s.Again = "yes"
 		}
 		for counter, counts := range map[*int]bool{
-			&s.NotOnOrder: r.notOnOrder(), &s.Approvals: r.NeedsApproval, &s.OnPaid: r.OtherPayouts != nil, &s.OnUnpaid: r.Unpaid != nil,
+			&s.NotOnOrder: notOnOrder(r.judgedRow), &s.Approvals: r.NeedsApproval, &s.OnPaid: r.OtherPayouts != nil, &s.OnUnpaid: r.Unpaid != nil,
 		} {
 			if counts {
 				*counter++
@@ -165,7 +165,7 @@ func (s *severalView) count(v *visit, rows []*previewRow) {
 		}
 	}
 	s.Good, s.Bad = len(good), len(s.Sheet.sheet.Rows)-len(good)-len(unfunded)
-	s.Sum, s.Requested, s.Unfunded = v.sum(good), strings.Join(lines, " "), strings.Join(unfunded, " ")
+	s.Sum, s.Requested, s.Unfunded = sumAmounts(v, good), strings.Join(lines, " "), strings.Join(unfunded, " ")
 }
 
 // showPage describes the rows of the chosen page.
@@ -195,12 +195,12 @@ func (r *previewRow) explainRefusal(v *visit) {
 	if r.RepeatsRow > 0 {
 		r.Rules = []ruleBox{{What: v.say("several.repeats", "line", r.RepeatsRow)}}
 	} else {
-		r.addCause(v, r.request)
+		addCause(&r.judgedRow, v, r.request)
 	}
 }
 
 // addCause looks up what a refusal leaves out. If that fails, the refusal's own words stay.
-func (r *judgedRow) addCause(v *visit, q *types.BatchRequest) {
+func addCause(r *judgedRow, v *visit, q *types.BatchRequest) {
 	if q.Payee == "" && r.Rules[0].What == v.say("several.account") {
 		if _, err := v.merchant.Order(v.Context(), q.OrderNo); client.IsNotFound(err) {
 			r.Rules = []ruleBox{{What: v.say("several.unknown", "order", q.OrderNo)}}
@@ -208,7 +208,7 @@ func (r *judgedRow) addCause(v *visit, q *types.BatchRequest) {
 	}
 	for _, f := range failuresOf(r.Problem, domain.RuleDuplicateSuspected) {
 		if earlier, err := v.merchant.Payout(v.Context(), f.Earlier); err == nil {
-			r.Rules = append(r.Rules, ruleBox{What: v.say("several.earlier", "facts", v.earlierPayout(earlier).Facts)})
+			r.Rules = append(r.Rules, ruleBox{What: v.say("several.earlier", "facts", newEarlierPayout(v, earlier).Facts)})
 		}
 	}
 }

@@ -36,7 +36,7 @@ func tickOf(t *testing.T, page shown, line int) *html.Node {
 }
 
 // toggle changes the tick of a line, and presses a button.
-func (b *browser) toggle(t *testing.T, page shown, line int, action string) shown {
+func toggle(b *browser, t *testing.T, page shown, line int, action string) shown {
 	t.Helper()
 	tick := attribute(tickOf(t, page, line), "value")
 	for _, f := range readDocument(t, page).forms {
@@ -49,8 +49,8 @@ func (b *browser) toggle(t *testing.T, page shown, line int, action string) show
 	return shown{}
 }
 
-// answer ticks the checkboxes that have these entries, and presses a button.
-func (b *browser) answer(t *testing.T, page shown, action string, entries ...string) shown {
+// answerOn ticks the checkboxes that have these entries, and presses a button.
+func answerOn(b *browser, t *testing.T, page shown, action string, entries ...string) shown {
 	t.Helper()
 	for _, f := range readDocument(t, page).forms {
 		if !slices.Contains(f.actions(), action) {
@@ -78,7 +78,7 @@ func wantRequested(t *testing.T, page shown, lines string) {
 }
 
 // batchPayouts lists the order, amount and reason of each request that came in a batch.
-func (s *site) batchPayouts() (all []string) {
+func batchPayouts(s *site) (all []string) {
 	page, err := s.As(apitest.Owner).Merchant("m1").PayoutsPage(s.t.Context(), client.PayoutFilter{Entries: []string{"batch"}}, client.Page{Limit: 100})
 	if err != nil {
 		s.t.Fatal(err)
@@ -107,7 +107,7 @@ func TestShopsOwnSheetIsAnsweredInPlace(t *testing.T) {
 	page = amy.pressOn(page, "judge", "column_0", "order_no", "column_1", "amount", "column_2", "reason")
 	page.has(t, `id="open"`, "一月售后", "先别打")
 	page.lacks(t, `value="ask"`, `可以打" checked`)
-	page = amy.pressOn(amy.answer(t, page, "judge", "pay=进度:可以打"), "judge", reasonPrefix+hashOf("少发"), "reason:少发=other")
+	page = amy.pressOn(answerOn(amy, t, page, "judge", "pay=进度:可以打"), "judge", reasonPrefix+hashOf("少发"), "reason:少发=other")
 	wantRequested(t, page, "3")
 	if tickOf(t, page, 4) == nil || tickOf(t, page, 5) != nil || tickOf(t, page, 6) != nil {
 		t.Errorf("only the row with a remark can be ticked: %s", page.html)
@@ -117,10 +117,10 @@ func TestShopsOwnSheetIsAnsweredInPlace(t *testing.T) {
 	page = amy.chooseBatch(header + "o1,3,少发,可以打,\no5,6,少发,可以打,\no6,7,运费,可以打,老客\n")
 	page.has(t, `id="recalled"`, fragment("several.before"))
 	wantRequested(t, page, "4")
-	page = amy.toggle(t, page, 5, "ask")
+	page = toggle(amy, t, page, 5, "ask")
 	page.has(t, `id="changed"`, "¥13.00")
 	amy.pressOn(page, "ask")
-	if got, want := s.batchPayouts(), []string{"o1 3.00 other", "o5 6.00 other", "o6 7.00 shipping"}; !slices.Equal(got, want) {
+	if got, want := batchPayouts(s), []string{"o1 3.00 other", "o5 6.00 other", "o6 7.00 shipping"}; !slices.Equal(got, want) {
 		t.Errorf("requested %q, want %q", got, want)
 	}
 }
@@ -141,9 +141,9 @@ func TestAnswersOutlastAMistakeInTheColumns(t *testing.T) {
 	t.Parallel()
 	amy := newSite(t).as(apitest.Agent)
 	page := amy.chooseBatch("订单号,金额,原因,进度\no1,3,少发,可以打\no2,4,运费,等店长\no3,5,运费,可以打\n以下已打款,,,\no4,6,运费,可以打\n")
-	page = amy.answer(t, page, "judge", "pay=进度:可以打")
+	page = answerOn(amy, t, page, "judge", "pay=进度:可以打")
 	page = amy.pressOn(page, "judge", reasonPrefix+hashOf("少发"), "reason:少发=other", linePrefix+hashOf("5 以下已打款"), lineHoldsBelow)
-	page = amy.pressOn(amy.toggle(t, page, 4, "judge"), "judge", "column_1", unused)
+	page = amy.pressOn(toggle(amy, t, page, 4, "judge"), "judge", "column_1", unused)
 	if page.status != http.StatusUnprocessableEntity {
 		t.Fatalf("a table without amounts got the status %d", page.status)
 	}
@@ -160,8 +160,8 @@ func TestBatchIsRequestedOnlyAsPreviewed(t *testing.T) {
 	page := amy.pressOn(amy.act(Root+"/several", "judge", "table", table), "judge", "column_3", unused)
 	amy.pressOn(page, "ask", "table", strings.Replace(table, "4", "40", 1)).has(t, `id="changed"`)
 	amy.pressOn(page, "ask", "column_1", unused, "column_3", "amount").has(t, `id="changed"`)
-	wantRequested(t, amy.toggle(t, page, 2, "ask"), "3")
-	if got := s.batchPayouts(); got != nil {
+	wantRequested(t, toggle(amy, t, page, 2, "ask"), "3")
+	if got := batchPayouts(s); got != nil {
 		t.Fatalf("requested %q", got)
 	}
 	second := amy.pressOn(page, "judge") // another tab
@@ -170,7 +170,7 @@ func TestBatchIsRequestedOnlyAsPreviewed(t *testing.T) {
 		t.Errorf("the same form leads to %s, then to %s", first.at, again.at)
 	}
 	amy.pressOn(second, "ask").has(t, english("several.none"))
-	if got := s.batchPayouts(); len(got) != 2 {
+	if got := batchPayouts(s); len(got) != 2 {
 		t.Errorf("requested %q", got)
 	}
 }
@@ -188,7 +188,7 @@ func TestRowToAnAccountThatBouncedStartsUnticked(t *testing.T) {
 	page := s.upToDate(apitest.Agent).act(Root+"/several", "judge", "table", table)
 	wantRequested(t, page, "2")
 	page.has(t, english("several.bounced", "payout", no))
-	wantRequested(t, s.upToDate(apitest.Agent).toggle(t, page, 1, "judge"), "1 2")
+	wantRequested(t, toggle(s.upToDate(apitest.Agent), t, page, 1, "judge"), "1 2")
 
 	s.send(types.PayoutRequest{OrderNo: "same3", Money: apitest.CNY("2.00"), Reason: "activity"}, "PAID")
 	wantRequested(t, s.upToDate(apitest.Agent).act(Root+"/several", "judge", "table", table), "1 2")
@@ -202,7 +202,7 @@ func TestLongBatchKeepsTicksAcrossPages(t *testing.T) {
 		table += fmt.Sprintf("none%d,1,shipping,\n", i)
 	}
 	page := amy.pressOn(amy.act(Root+"/several", "judge", "table", table+"o1,3,shipping,\no2,4,shipping,"), "judge", "page", fmt.Sprint(rowsShown))
-	page = amy.pressOn(amy.toggle(t, page, rowsShown+2, "judge"), "judge", "page", "0")
+	page = amy.pressOn(toggle(amy, t, page, rowsShown+2, "judge"), "judge", "page", "0")
 	page.lacks(t, fmt.Sprintf(`id="line-%d"`, rowsShown+2))
 	wantRequested(t, amy.pressOn(page, "judge"), fmt.Sprint(rowsShown+3))
 }
@@ -210,7 +210,7 @@ func TestLongBatchKeepsTicksAcrossPages(t *testing.T) {
 func TestGoingBackKeepsAChosenBatch(t *testing.T) {
 	t.Parallel()
 	owner := newCardShop(t).session(apitest.Owner)
-	page := owner.toggle(t, owner.chooseBatch("order_no,amount,reason\nc1,1,shipping\nc2,2,shipping\n"), 3, "judge")
+	page := toggle(owner, t, owner.chooseBatch("order_no,amount,reason\nc1,1,shipping\nc2,2,shipping\n"), 3, "judge")
 	f := readDocument(t, owner.pressOn(page, "ask")).confirmation()
 	if f == nil {
 		t.Fatal("nothing asks for confirmation")

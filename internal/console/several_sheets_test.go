@@ -15,7 +15,7 @@ func TestRememberedAnswerPassesOverNoColumnOfRemarks(t *testing.T) {
 	amy := newSite(t).as(apitest.Agent)
 	const header = "订单号,金额,原因,客服,情况\n"
 	page := amy.chooseBatch(header + "o1,3,运费,小周,\no2,4,运费,小周,先别打\no3,4,运费,小周,\n")
-	amy.pressOn(amy.answer(t, page, "judge", "ignore=客服"), "ask")
+	amy.pressOn(answerOn(amy, t, page, "judge", "ignore=客服"), "ask")
 
 	amy.chooseBatch(header+"o2,5,运费,小周,\n").has(t, `value="ask"`, `id="recalled"`)
 	for cells, answer := range map[string]string{"小周,已退货": "ignore=情况", "不同意,": "ignore=客服"} {
@@ -23,7 +23,7 @@ func TestRememberedAnswerPassesOverNoColumnOfRemarks(t *testing.T) {
 		page.has(t, english("several.open", "n", 1))
 		page = amy.pressOn(page, "judge")
 		page.lacks(t, `value="ask"`)
-		amy.answer(t, page, "judge", answer).has(t, `value="ask"`)
+		answerOn(amy, t, page, "judge", answer).has(t, `value="ask"`)
 	}
 }
 
@@ -34,7 +34,7 @@ func TestUnknownReasonsShareOneAnswer(t *testing.T) {
 	page := amy.chooseBatch("订单号,金额,原因\no1,3,少发\no2,4,破损\no3,5,慢\n")
 	page.has(t, english("several.open", "n", 1))
 	amy.pressOn(amy.pressOn(page, "judge", reasonPrefix+hashOf("破损"), "reason:破损=quality", reasonPrefix+hashOf("*"), "reason:*=other"), "ask")
-	if got, want := s.batchPayouts(), []string{"o1 3.00 other", "o2 4.00 quality", "o3 5.00 other"}; !slices.Equal(got, want) {
+	if got, want := batchPayouts(s), []string{"o1 3.00 other", "o2 4.00 quality", "o3 5.00 other"}; !slices.Equal(got, want) {
 		t.Errorf("requested %q, want %q", got, want)
 	}
 }
@@ -49,9 +49,9 @@ func TestOtherColumnsShareOneAnswer(t *testing.T) {
 	const header = "订单号,金额,原因,日期,实付,电话\n"
 	page := amy.chooseBatch(header + "o1,3,运费,1.3,300,13812340001\no2,4,运费,1.4,300,13812340002\n")
 	page.has(t, english("several.open", "n", 1), english("sheet.redundant", "names", "实付"))
-	amy.pressOn(amy.answer(t, page, "judge", "ignore=日期\tignore=电话"), "ask")
+	amy.pressOn(answerOn(amy, t, page, "judge", "ignore=日期\tignore=电话"), "ask")
 	amy.pressOn(amy.chooseBatch(header+"o4,3,运费,2.7,300,13812340004\n"), "ask")
-	if got := s.batchPayouts(); len(got) != 3 {
+	if got := batchPayouts(s); len(got) != 3 {
 		t.Errorf("requested %q", got)
 	}
 }
@@ -88,7 +88,7 @@ func TestBatchReadsTheChosenSheet(t *testing.T) {
 	page = amy.pressOn(page, "ask", sheetOption, "January")
 	page.has(t, `id="changed"`)
 	amy.pressOn(page, "ask")
-	if got := s.batchPayouts(); !slices.Equal(got, []string{"o2 3.00 shipping"}) {
+	if got := batchPayouts(s); !slices.Equal(got, []string{"o2 3.00 shipping"}) {
 		t.Errorf("requested %q", got)
 	}
 }

@@ -63,7 +63,7 @@ func TestOneChoiceSettlesWhoSendsLinks(t *testing.T) {
 	var p domain.Policy
 	for _, step := range [][2]string{{"claim", "claim true"}, {"typed", "typed true"}, {"platform", "claim false"}, {"order", "order false"}} {
 		v := &visit{Request: &http.Request{PostForm: url.Values{"payee_source": {step[0]}}}}
-		if err := v.setPayeeSource(&p); err != nil || fmt.Sprint(p.PayeeSource, " ", p.ClaimLinksToStaff) != step[1] {
+		if err := setPayeeSource(v, &p); err != nil || fmt.Sprint(p.PayeeSource, " ", p.ClaimLinksToStaff) != step[1] {
 			t.Errorf("%s gives %s, %t, %v", step[0], p.PayeeSource, p.ClaimLinksToStaff, err)
 		}
 	}
@@ -86,7 +86,7 @@ func TestInputAsItIsPasted(t *testing.T) {
 	v := &visit{lang: "en"}
 	v.about.Profile.Currency = "CNY"
 	for text, want := range map[string]string{"5,000": "5000.00", "￥５，０００": "5000.00", "6\u200b": "6.00", "5,50": "5.50", "1,234.5": "1234.50", "5.005": ""} {
-		if got, _ := v.money(text); got.Amount != want {
+		if got, _ := money(v, text); got.Amount != want {
 			t.Errorf("%q is %q, want %q", text, got.Amount, want)
 		}
 	}

@@ -30,7 +30,7 @@ func (v *visit) hasNoTab(p *page) bool {
 }
 
 // developerEntries is empty unless the person has a single shop.
-func (v *visit) developerEntries() (all []entry) {
+func developerEntries(v *visit) (all []entry) {
 	if !v.isSingleShop() {
 		return nil
 	}

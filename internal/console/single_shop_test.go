@@ -12,7 +12,7 @@ import (
 
 // listedPages follows the menu, the entries of Settings and all tabs. It leaves out the list of settings
 // itself and the person's own account.
-func (b *browser) listedPages() []string {
+func listedPages(b *browser) []string {
 	lists := regexp.MustCompile(`(?s)<nav aria-label="[^"]*" id="menu".*?</nav>|<nav class="(?:section|tabs).*?</nav>|<ul class="card list" id="settings">.*?</ul>`)
 	links := regexp.MustCompile(`href="(/console[^"?#]*)`)
 	found := map[string]bool{}
@@ -38,7 +38,7 @@ func TestSingleShopHidesWhatItDoesNotNeed(t *testing.T) {
 		standardPolicy: `id="eligibility"`, Root + "/team": `id="automated"`, Root + "/platform/health": `id="views"`,
 		Root + "/finance": `value="hledger"`,
 	}
-	single := s.wang.listedPages()
+	single := listedPages(s.wang)
 	if len(single) > 16 {
 		t.Errorf("%d pages are listed: %v", len(single), single)
 	}
@@ -54,7 +54,7 @@ func TestSingleShopHidesWhatItDoesNotNeed(t *testing.T) {
 
 	s.wang.confirmed(s.wang.post(Root+"/platform", "key", "second", "do", "register", "id", "m2", "name", "Second", "owner", "owner", "phone", "13800138001", "currency", "CNY", "zone", "Asia/Shanghai", "policy", "standard", "mode", "POP-SOP"))
 	s.must(s.As(apitest.Platform).Merchant("m2").Get(t.Context()))
-	all := s.wang.listedPages()
+	all := listedPages(s.wang)
 	for _, address := range []string{"/platform", peoplePath, findingsPath, accessPath, tokensPath, "/webhooks", "/platform/notifications", "/setup"} {
 		if slices.Contains(single, Root+address) || !slices.Contains(all, Root+address) {
 			t.Errorf("%s should be listed only with a second merchant: %v, then %v", address, single, all)

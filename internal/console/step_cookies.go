@@ -97,7 +97,7 @@ func openStep(r *http.Request, id, secret string, sealed []byte) *sealedStep {
 }
 
 // stepValue returns the value of a step's cookie, and stores the step if it needs more than room.
-func (v *visit) stepValue(path, id string, s *keptStep, room int) (string, error) {
+func stepValue(v *visit, path, id string, s *keptStep, room int) (string, error) {
 	content := sealedStep{Step: s, Until: v.c.now().Add(stepLife)}
 	inCookie := func() (string, error) {
 		sealed, err := content.seal(v.Request, path, id, "")
@@ -133,7 +133,7 @@ func (v *visit) writeStep(to *url.URL, s *keptStep) error {
 	}
 	room := stepsRoom - len(loginToken(v.Request)) - len(tokenOf(v.Request))
 	id := hashOf(s.Key) + rand.Text()[:8]
-	value, err := v.stepValue(to.Path, id, s, min(room, cookieRoom))
+	value, err := stepValue(v, to.Path, id, s, min(room, cookieRoom))
 	if err != nil {
 		return err
 	}

@@ -23,7 +23,7 @@ func (s shown) address() string {
 	return u.RequestURI()
 }
 
-func (b *browser) cookies() []*http.Cookie {
+func cookies(b *browser) []*http.Cookie {
 	u, _ := url.Parse(b.s.URL + Root) // the client has used it
 	return b.Jar.Cookies(u)
 }
@@ -117,7 +117,7 @@ func TestStepHidesTheTypedAccount(t *testing.T) {
 	// Another login of the same person cannot open it, even with the cookie.
 	other := s.logIn("amy")
 	at, _ := url.Parse(s.URL + Root)
-	for _, k := range s.amy.cookies() {
+	for _, k := range cookies(s.amy) {
 		if raw, _ := base64.RawURLEncoding.DecodeString(k.Value); strings.Contains(k.Value+string(raw), firstCard) {
 			t.Errorf("%s has the account", k.Name)
 		}
@@ -128,7 +128,7 @@ func TestStepHidesTheTypedAccount(t *testing.T) {
 	other.get(page.address()).lacks(t, inFours(firstCard))
 
 	s.amy.post(Root + "/logout")
-	for _, k := range s.amy.cookies() {
+	for _, k := range cookies(s.amy) {
 		if strings.HasPrefix(k.Name, stepCookie) {
 			t.Errorf("%s outlasts the login", k.Name)
 		}
@@ -144,7 +144,7 @@ func TestStepsExpireAndStaySmall(t *testing.T) {
 		last = b.post(Root+"/pay?order=o1", "key", client.NewKey(), "do", "ask", "order", "o1", "amount", fmt.Sprint("much", i))
 	}
 	size := 0
-	for _, k := range b.cookies() {
+	for _, k := range cookies(b) {
 		size += len(k.String()) + len("; ")
 	}
 	if size > 8_000 {

@@ -118,8 +118,8 @@ func (t *keptTable) completePasted() {
 	}
 }
 
-// sum is what amounts come to.
-func (v *visit) sum(all []types.Money) types.Money {
+// sumAmounts is what amounts come to.
+func sumAmounts(v *visit, all []types.Money) types.Money {
 	currency := domain.Currency(v.about.Profile.Currency)
 	var total int64
 	for _, m := range all {

@@ -2,19 +2,18 @@ package console
 
 import (
 	"github.com/amends-ledger/amends/internal/importer"
-
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/rails"
 )
 
 // batchTemplate is a header and an example row. It has a column for the kind of account unless
 // the rail pays only one.
-func (v *visit) batchTemplate() [][]string {
+func batchTemplate(v *visit) [][]string {
 	head := func(key string) string { return explain.Header(v.lang, "payouts", key) }
-	reasons, _ := v.allowedReasons() // the example works without one
+	reasons, _ := allowedReasons(v) // the example works without one
 	header := []string{head("order_no"), head("amount"), head("reason"), head("customer_account")}
-	example := []string{v.say("several.example"), "5", v.reason(append(reasons, "other")[0]), ""}
-	kinds := v.accountFields(importer.PayeeKinds(v.Context(), v.merchant)).Kinds
+	example := []string{v.say("several.example"), "5", reasonName(v, append(reasons, "other")[0]), ""}
+	kinds := newAccountFields(v, importer.PayeeKinds(v.Context(), v.merchant)).Kinds
 	if len(kinds) > 1 {
 		header, example = append(header, v.say("pay.payee.kind")), append(example, v.say("account.kind."+kinds[0]))
 	}

@@ -36,10 +36,10 @@ type exportForm struct {
 	List    string // address of the earlier exports
 }
 
-// exportForm is nil for a user who may not export.
-func (v *visit) exportForm(what string, filter ...hidden) *exportForm {
+// newExportForm is nil for a user who may not export.
+func newExportForm(v *visit, what string, filter ...hidden) *exportForm {
 	if !v.can("create-export") {
 		return nil
 	}
-	return &exportForm{Form: v.newForm(), What: what, Fields: filter, Formats: exportFormats, List: v.inScope(exportsPath)}
+	return &exportForm{Form: v.newForm(), What: what, Fields: filter, Formats: exportFormats, List: inScope(v, exportsPath)}
 }

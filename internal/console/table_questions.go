@@ -89,13 +89,13 @@ func (t *keptTable) askAboutReasons(v *visit, in *importer.Table, allowed []stri
 	}
 	for _, word := range words {
 		text := cmp.Or(map[string]string{columns.Empty: v.say("several.empty"), columns.Any: v.say("several.reason.others")}[word.Text], word.Text)
-		list := selectField{Name: reasonPrefix + hashOf(word.Text), Label: v.say("several.value", "heading", v.fieldLabel(in.Form.About, "reason"), "text", text)}
+		list := selectField{Name: reasonPrefix + hashOf(word.Text), Label: v.say("several.value", "heading", fieldLabel(v, in.Form.About, "reason"), "text", text)}
 		list.Choices = []keyValue{{"", v.say("several.choose")}}
 		if in.Form.About == columns.Elsewhere {
 			list.Choices[0].Value = v.say("paid_elsewhere.reason.any")
 		}
 		for _, code := range allowed {
-			list.Choices = append(list.Choices, keyValue{word.Answer(code), v.reason(code)})
+			list.Choices = append(list.Choices, keyValue{word.Answer(code), reasonName(v, code)})
 		}
 		list.Choices = append(list.Choices, keyValue{word.Answer(columns.Skip), v.say("several.reason.skip")})
 		if word.Code != "" {
@@ -122,7 +122,7 @@ func (t *keptTable) askAboutLines(v *visit) {
 				choices = append(choices, keyValue{side, v.say("several.line." + side)})
 			}
 		}
-		t.lines[l] = v.selected(linePrefix+hashOf(l.String()+" "+l.Text), v.say("several.line.ask"), choices)
+		t.lines[l] = selected(v, linePrefix+hashOf(l.String()+" "+l.Text), v.say("several.line.ask"), choices)
 		why := v.say("several.line.holds", "line", t.line(l.Line), "text", l.Text)
 		for _, r := range held[t.lines[l].Value] {
 			r.Remarks = append(r.Remarks, why)

@@ -86,7 +86,7 @@ func (r *tableRow) isOffered() bool { return r.index >= 0 && r.Skip == "" && r.F
 const startsTicked, startsUnticked = "t", "u"
 
 // toggledTicks returns the checkboxes that a person has changed from how they start, on any page of the preview.
-func (v *visit) toggledTicks() map[string]bool {
+func toggledTicks(v *visit) map[string]bool {
 	toggled := map[string]bool{}
 	for tick := range strings.FieldsSeq(v.PostFormValue("toggled")) {
 		toggled[tick] = true
@@ -118,7 +118,7 @@ func (p *tablePage) choosePage(v *visit, rows int) (from, to int) {
 		for from := 0; from < rows; from += rowsShown {
 			choices = append(choices, keyValue{strconv.Itoa(from), v.say("several.page.rows", "from", from+1, "to", min(from+rowsShown, rows), "of", rows)})
 		}
-		p.Pages = new(v.selected("page", v.say("several.page"), choices))
+		p.Pages = new(selected(v, "page", v.say("several.page"), choices))
 		from, _ = strconv.Atoi(cmp.Or(p.Pages.Value, "0")) // it is one of the choices
 	}
 	return from, min(from+rowsShown, rows)

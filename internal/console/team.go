@@ -17,7 +17,7 @@ import (
 var teamHandler = handler{
 	of: &teamPage, actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
 	get:  showTeam,
-	post: func(v *visit) (any, error) { return v.orShow(showTeam)(v.actOnTeam()) },
+	post: func(v *visit) (any, error) { return orShow(v, showTeam)(actOnTeam(v)) },
 }
 
 // agentsShown is how many agents are on a page.
@@ -56,7 +56,7 @@ type typedExemption struct {
 	Suggested bool
 }
 
-func (v *visit) typedExemption(p *domain.Policy) (typedExemption, error) {
+func newTypedExemption(v *visit, p *domain.Policy) (typedExemption, error) {
 	if p.PayeeNotOnOrder != domain.PayeeRequireApproval {
 		return typedExemption{}, nil
 	}
@@ -120,7 +120,7 @@ var allPermissions = []string{domain.PermissionView, domain.PermissionInitiate, 
 // service, and little enough to lose.
 type suggestedQuota struct{ PerPayout, Daily, Count, Monthly string }
 
-func (v *visit) suggestedQuota() suggestedQuota {
+func newSuggestedQuota(v *visit) suggestedQuota {
 	q := defaults.Quota("", domain.Currency(v.about.Profile.Currency))
 	return suggestedQuota{q.PerPayout.Amount(), q.DailyAmount.Amount(), strconv.Itoa(q.DailyCount), q.MonthlyAmount.Amount()}
 }
@@ -133,13 +133,13 @@ func showTeam(v *visit) (any, error) {
 	view := &teamView{
 		Form: v.newForm(), Owner: v.about.Owner, Phone: v.about.OwnerPhone, Exemption: v.about.Exemption, Exempt: !isZero(v.about.Exemption),
 		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
-		Suggested: v.suggestedQuota(), SingleShop: v.isSingleShop(), Stops: v.can("remove-agent"),
+		Suggested: newSuggestedQuota(v), SingleShop: v.isSingleShop(), Stops: v.can("remove-agent"),
 	}
 	if v.can("change-owner") && v.can("list-merchants") {
 		view.HandOver = shopsPath + escape(v.merchant.ID()) + "#new-owner"
 	}
 	if v.showsDeveloperParts() {
-		view.Approvers = v.approvers(list.Agents)
+		view.Approvers = approvers(v, list.Agents)
 	}
 	p, err := v.nextPolicy()
 	if err != nil {
@@ -147,20 +147,20 @@ func showTeam(v *visit) (any, error) {
 	}
 	if p.SMSExemptMax != nil {
 		view.ExemptMax = new(minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
-		view.Exemption, view.Except = *lower(view.ExemptMax, view.Exemption, p.SMSExemptMax.Currency), v.exemptionLimits(p)
+		view.Exemption, view.Except = *lower(view.ExemptMax, view.Exemption, p.SMSExemptMax.Currency), exemptionLimits(v, p)
 	} else {
 		view.Exempt = false // the policy allows none
 	}
-	if view.Typed, err = v.typedExemption(p); err != nil {
+	if view.Typed, err = newTypedExemption(v, p); err != nil {
 		return nil, err
 	}
-	if view.Finance, err = v.staffLogins(domain.RoleFinance, ""); err != nil {
+	if view.Finance, err = newStaffLogins(v, domain.RoleFinance, ""); err != nil {
 		return nil, err
 	}
-	if view.Cover, err = v.cover(); err != nil {
+	if view.Cover, err = coverOf(v); err != nil {
 		return nil, err
 	}
-	if view.Password, err = v.verifiesByPassword(); err != nil {
+	if view.Password, err = verifiesByPassword(v); err != nil {
 		return nil, err
 	}
 	after := v.URL.Query().Get("cursor")
@@ -175,15 +175,15 @@ func showTeam(v *visit) (any, error) {
 	for _, a := range shown {
 		view.Agents = append(view.Agents, agentRow{Agent: a, Href: Root + "/team/" + escape(a.ID)})
 	}
-	err = v.quotasOf(view.Agents)
+	err = quotasOf(v, view.Agents)
 	for i, a := range view.Agents {
-		view.Agents[i].Tighter = v.tighterLimits(a.Quota)
+		view.Agents[i].Tighter = tighterLimits(v, a.Quota)
 	}
 	return view, err
 }
 
 // quotasOf fills in the quotas of agents, who are in order as quotas are.
-func (v *visit) quotasOf(agents []agentRow) error {
+func quotasOf(v *visit, agents []agentRow) error {
 	missing := 0
 	for _, a := range agents {
 		if a.Agent.Quota != "none" {
@@ -213,36 +213,36 @@ func (v *visit) quotasOf(agents []agentRow) error {
 func isZero(m types.Money) bool { return strings.Trim(m.Amount, "0.") == "" }
 
 // actOnTeam does what the pressed button says.
-func (v *visit) actOnTeam() (any, error) {
+func actOnTeam(v *visit) (any, error) {
 	switch v.action() {
 	case "add":
-		to, err := v.addAgent()
+		to, err := addAgent(v)
 		if err != nil {
 			return nil, err
 		}
 		return v.goTo(to)
 	case "add_automated":
-		return v.addAutomatedAgent()
+		return addAutomatedAgent(v)
 	case "stop_agent":
-		return v.stopAutomatedAgent()
+		return stopAutomatedAgent(v)
 	case "exempt":
-		return v.setExemption()
+		return setExemption(v)
 	case "cover":
-		return v.setCover()
+		return setCover(v)
 	case "phone":
-		return v.changeOwnPhone()
+		return changeOwnPhone(v)
 	}
-	return v.actOnFinance()
+	return actOnFinance(v)
 }
 
-func (v *visit) setExemption() (any, error) {
+func setExemption(v *visit) (any, error) {
 	e, err := v.edit()
 	if err != nil {
 		return nil, err
 	}
 	upTo := types.Money{Amount: "0", Currency: v.about.Profile.Currency}
 	if text := e.form.text("upto"); strings.Trim(text, "0.") != "" {
-		if upTo, err = v.money(text); err != nil {
+		if upTo, err = money(v, text); err != nil {
 			return nil, err
 		}
 	}
@@ -255,10 +255,10 @@ func (v *visit) setExemption() (any, error) {
 
 // addAgent adds somebody, who can pay at once if that is wanted: each part has a key of its
 // own, so that a form that is sent again goes on where it was.
-func (v *visit) addAgent() (to string, err error) {
+func addAgent(v *visit) (to string, err error) {
 	m, ctx, id := v.merchant, v.Context(), strings.TrimSpace(v.PostFormValue("id"))
 	pays := v.PostFormValue("pays") != ""
-	quota, err := v.quotaTyped()
+	quota, err := quotaTyped(v)
 	if err != nil && pays {
 		return "", err
 	}

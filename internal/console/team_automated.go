@@ -11,7 +11,7 @@ import (
 
 // approvers lists who can approve for a new automated agent, the owner first. It is nil if the
 // caller cannot add one.
-func (v *visit) approvers(agents []types.Agent) []string {
+func approvers(v *visit, agents []types.Agent) []string {
 	if !v.can("add-automated-agent") {
 		return nil
 	}
@@ -25,8 +25,8 @@ func (v *visit) approvers(agents []types.Agent) []string {
 }
 
 // addAutomatedAgent adds a program and shows its key.
-func (v *visit) addAutomatedAgent() (any, error) {
-	daily, err := v.money(strings.TrimSpace(v.PostFormValue("program_daily")))
+func addAutomatedAgent(v *visit) (any, error) {
+	daily, err := money(v, strings.TrimSpace(v.PostFormValue("program_daily")))
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func (v *visit) addAutomatedAgent() (any, error) {
 	return answered{}, nil
 }
 
-func (v *visit) stopAutomatedAgent() (any, error) {
+func stopAutomatedAgent(v *visit) (any, error) {
 	id := v.PostFormValue("agent")
 	if err := v.confirm(confirmation{Action: "stop_agent", Facts: []keyValue{{v.say("team.id"), id}}, Danger: true}); err != nil {
 		return nil, err
@@ -56,28 +56,28 @@ func (v *visit) stopAutomatedAgent() (any, error) {
 }
 
 // requester names who requested a payout, and marks a program.
-func (v *visit) requester(p *types.Payout) string {
+func requester(v *visit, p *types.Payout) string {
 	if p.Entry == domain.EntryAutomated {
-		return v.say("team.automated.name", "id", v.who(p.RequestedBy))
+		return v.say("team.automated.name", "id", who(v, p.RequestedBy))
 	}
-	return v.who(p.RequestedBy)
+	return who(v, p.RequestedBy)
 }
 
 // requesters names the groups of statistics by requester in the same way.
-func (v *visit) requesters(groups []types.StatisticsGroup) func(string) string {
+func requesters(v *visit, groups []types.StatisticsGroup) func(string) string {
 	automated := map[string]bool{}
 	for _, g := range groups {
 		automated[g.Group] = g.Automated.Count > 0
 	}
 	return func(actor string) string {
 		if automated[actor] {
-			return v.say("team.automated.name", "id", v.who(actor))
+			return v.say("team.automated.name", "id", who(v, actor))
 		}
-		return v.who(actor)
+		return who(v, actor)
 	}
 }
 
 // isApprover reports whether an automated agent's payout waits for the caller.
-func (v *visit) isApprover(w *types.Waiting) bool {
+func isApprover(v *visit, w *types.Waiting) bool {
 	return w != nil && w.Approver != "" && v.isCaller(w.Approver)
 }

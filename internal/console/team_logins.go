@@ -15,8 +15,8 @@ type staffLogins struct {
 	Invites bool
 }
 
-// staffLogins lists those of one account, or of all (""). It is nil for who may not see them.
-func (v *visit) staffLogins(role domain.Role, account string) (*staffLogins, error) {
+// newStaffLogins lists those of one account, or of all (""). It is nil for who may not see them.
+func newStaffLogins(v *visit, role domain.Role, account string) (*staffLogins, error) {
 	if !v.can("list-members") {
 		return nil, nil
 	}
@@ -24,19 +24,19 @@ func (v *visit) staffLogins(role domain.Role, account string) (*staffLogins, err
 	view := &staffLogins{Form: v.newForm(), Invites: v.can("invite-member")}
 	for _, m := range list.Members {
 		if m.Role == string(role) && (account == "" || m.Account == account) {
-			view.Members = append(view.Members, v.memberRow(m))
+			view.Members = append(view.Members, newMemberRow(v, m))
 		}
 	}
 	return view, err
 }
 
 // actOnFinance invites or removes one of the merchant's finance staff.
-func (v *visit) actOnFinance() (any, error) {
+func actOnFinance(v *visit) (any, error) {
 	m := types.Membership{Role: string(domain.RoleFinance), Merchant: v.merchant.ID(), Account: strings.TrimSpace(v.PostFormValue("finance"))}
 	if v.action() == "remove" {
-		return v.removeMember(m, Root+"/team")
+		return removeMember(v, m, Root+"/team")
 	}
-	result, err := v.invite(m, Root+"/team")
+	result, err := invite(v, m, Root+"/team")
 	if isAbout(err, "body.account") {
 		err = v.wrongField("finance", "problem.wrong.value")
 	}
@@ -45,7 +45,7 @@ func (v *visit) actOnFinance() (any, error) {
 
 // verifiesByPassword reports whether the owner's password is needed to change their phone. With an
 // authenticator app, its code is asked for instead.
-func (v *visit) verifiesByPassword() (bool, error) {
+func verifiesByPassword(v *visit) (bool, error) {
 	if v.caller.User == "" || !v.can("get-second-factor") {
 		return false, nil
 	}
@@ -54,11 +54,11 @@ func (v *visit) verifiesByPassword() (bool, error) {
 }
 
 // changeOwnPhone changes the owner's phone, which ends the owner's sessions.
-func (v *visit) changeOwnPhone() (any, error) {
+func changeOwnPhone(v *visit) (any, error) {
 	phone := types.Phone{Phone: v.PostFormValue("phone"), Verification: &types.Verification{Password: v.PostFormValue(ownerPasswordField)}}
 	answer, err := v.merchant.ChangePhone(v.Context(), phone, v.key(""))
 	if err != nil {
-		return nil, v.passwordError(ownerPasswordField, err)
+		return nil, passwordError(v, ownerPasswordField, err)
 	}
 	if !slices.ContainsFunc(answer.Value.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.PhoneChanged{}) }) {
 		return v.goTo(Root + "/team")

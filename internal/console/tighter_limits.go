@@ -17,7 +17,7 @@ type tighterLimit struct {
 }
 
 // tighterLimits describes the limits that are below a quota, which may be nil.
-func (v *visit) tighterLimits(q *types.Quota) (all []tighterLimit) {
+func tighterLimits(v *visit, q *types.Quota) (all []tighterLimit) {
 	if q == nil {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (v *visit) tighterLimits(q *types.Quota) (all []tighterLimit) {
 }
 
 // tighterForm has the fields of those limits. It is nil if there are none, or the person cannot change them.
-func (v *visit) tighterForm(p *domain.Policy, limits []tighterLimit) *limitsForm {
+func tighterForm(v *visit, p *domain.Policy, limits []tighterLimit) *limitsForm {
 	if limits == nil || !v.can("publish-policy") {
 		return nil
 	}
@@ -50,7 +50,7 @@ func (v *visit) tighterForm(p *domain.Policy, limits []tighterLimit) *limitsForm
 	}
 	offered["payee_customers_max"] = offered[reviewKey] && p.PayeeCustomersMax == 0 // a review requires it
 	offered["approval_percent"] = offered["approval_floor"]                         // the two are one sentence
-	form := v.limitsForm(p)
+	form := newLimitsForm(v, p)
 	form.Fields = slices.DeleteFunc(form.Fields, func(f limitField) bool { return !offered[f.Name] })
 	for i := range form.Fields {
 		form.Fields[i].rare = false

@@ -20,7 +20,7 @@ var todoHandler = handler{
 	actions: []string{"finding", "review", "approve", "approve_batch", "reject", "reject_batch", "cancel", "take_over", "close_unpaid"},
 	get:     showTodo,
 	post: func(v *visit) (any, error) {
-		next, err := v.actOnTask()
+		next, err := actOnTask(v)
 		if err == nil {
 			return v.goTo(next)
 		}
@@ -111,7 +111,7 @@ func (v *visit) readTasks(depth taskDepth, opts ...client.Option) (types.Tasks, 
 	}
 	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context(), opts...) // the same on every page
 	if err == nil && v.administrator != nil && tasks.Yours < tasks.Total {
-		err = v.addAdministratorTasks(&tasks)
+		err = addAdministratorTasks(v, &tasks)
 	}
 	if err == nil {
 		v.tasks, v.depth = &tasks, depth
@@ -120,7 +120,7 @@ func (v *visit) readTasks(depth taskDepth, opts ...client.Option) (types.Tasks, 
 }
 
 // countRefused is the number of customers whom To do lists as refused for an empty wallet.
-func (v *visit) countRefused() (n int) {
+func countRefused(v *visit) (n int) {
 	if !v.open(v.c.pageNamed("todo")) {
 		return 0
 	}
@@ -134,7 +134,7 @@ func (v *visit) countRefused() (n int) {
 }
 
 // addAdministratorTasks marks the tasks that the owner can handle in their other role.
-func (v *visit) addAdministratorTasks(tasks *types.Tasks) error {
+func addAdministratorTasks(v *visit, tasks *types.Tasks) error {
 	other, err := v.administrator.Merchant(v.merchant.ID()).Tasks(v.Context(), client.Brief())
 	for i, t := range tasks.Tasks {
 		if !t.Yours && slices.ContainsFunc(other.Tasks, func(o types.Task) bool {
@@ -148,7 +148,7 @@ func (v *visit) addAdministratorTasks(tasks *types.Tasks) error {
 }
 
 func showTodo(v *visit) (any, error) {
-	own, err := v.shopTasks()
+	own, err := newShopTasks(v)
 	if err != nil {
 		return nil, err
 	}
@@ -159,39 +159,39 @@ func showTodo(v *visit) (any, error) {
 	return view, nil
 }
 
-func (v *visit) shopTasks() (*shopTasks, error) {
+func newShopTasks(v *visit) (*shopTasks, error) {
 	tasks, err := v.readTasks(detailedTasks)
 	if err != nil {
 		return nil, err
 	}
-	rejections, err := v.rejectionsByOrder(len(tasks.Tasks))
+	rejections, err := rejectionsByOrder(v, len(tasks.Tasks))
 	if err != nil {
 		return nil, err
 	}
 	view := &shopTasks{Name: v.shopName(), Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
 	view.sortIn(v, tasks.Tasks, rejections)
-	view.Yours, view.Others = v.foldBreaks(view.Yours), v.foldBreaks(view.Others)
-	if err := v.completeApprovals(view.Yours, rejections); err != nil {
+	view.Yours, view.Others = foldBreaks(v, view.Yours), foldBreaks(v, view.Others)
+	if err := completeApprovals(v, view.Yours, rejections); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(v.explainObstacles(view.Yours), v.explainObstacles(view.Others)); err != nil {
+	if err := cmp.Or(explainObstacles(v, view.Yours), explainObstacles(v, view.Others)); err != nil {
 		return nil, err
 	}
-	view.Yours, view.Batches = v.foldBatches(view.Yours)
-	if due := v.dueMonth(); due != nil {
+	view.Yours, view.Batches = foldBatches(v, view.Yours)
+	if due := dueMonth(v); due != nil {
 		view.Yours = append(view.Yours, *due)
 	}
-	v.noteAnswersShown(tasks.Tasks)
+	noteAnswersShown(v, tasks.Tasks)
 	return view, nil
 }
 
 // sortIn puts each task into its section.
 func (t *shopTasks) sortIn(v *visit, tasks []types.Task, rejections map[string]rejection) {
-	for _, row := range v.doubtfulFirst(tasks) {
+	for _, row := range doubtfulFirst(v, tasks) {
 		row.pin(v.pinnedMerchant())
 		switch {
 		case row.Kind == "review":
-			row.Why = cmp.Or(v.troubleWith(row.PayoutNo, tasks), row.Why, rejections[row.OrderNo].before(*row.Task.Since))
+			row.Why = cmp.Or(troubleWith(v, row.PayoutNo, tasks), row.Why, before(rejections[row.OrderNo], *row.Task.Since))
 			t.Reviews.add(v, row)
 		case row.Unpaid:
 			t.Unpaid = append(t.Unpaid, row)
@@ -211,7 +211,7 @@ func (t *shopTasks) sortIn(v *visit, tasks []types.Task, rejections map[string]r
 const breaksListed = 3
 
 // foldBreaks puts one row in the place of many breaks. A customer who was paid twice keeps theirs.
-func (v *visit) foldBreaks(rows []taskRow) []taskRow {
+func foldBreaks(v *visit, rows []taskRow) []taskRow {
 	rest := slices.DeleteFunc(slices.Clone(rows), func(r taskRow) bool { return r.Kind == "break" && r.OtherPayout == "" })
 	n := len(rows) - len(rest)
 	if n <= breaksListed {
@@ -224,24 +224,24 @@ func (v *visit) foldBreaks(rows []taskRow) []taskRow {
 }
 
 // actOnTask runs the action of the pressed button, and returns where to go on.
-func (v *visit) actOnTask() (next string, err error) {
+func actOnTask(v *visit) (next string, err error) {
 	switch v.action() {
 	case "take_over":
-		return v.takeOver(v.PostFormValue("payout"))
+		return takeOver(v, v.PostFormValue("payout"))
 	case "approve", "reject", "cancel":
-		return v.decideInList()
+		return decideInList(v)
 	case "approve_batch":
-		return v.approveBatch()
+		return approveBatch(v)
 	case "reject_batch":
-		return todoAddress, v.rejectBatch()
+		return todoAddress, rejectBatch(v)
 	case "close_unpaid":
-		return todoAddress, v.closeUnpaid(v.PostForm["unpaid"])
+		return todoAddress, closeUnpaid(v, v.PostForm["unpaid"])
 	}
-	return todoAddress, v.closeTask()
+	return todoAddress, closeTask(v)
 }
 
 // closeTask ends a break, a finding or reviews.
-func (v *visit) closeTask() error {
+func closeTask(v *visit) error {
 	id, why := v.PostFormValue("id"), v.PostFormValue("why")
 	c := confirmation{Action: v.action(), Facts: []keyValue{{v.say("todo." + v.action()), id}, v.entered("todo.why", "why")}}
 	switch v.action() {
@@ -270,7 +270,7 @@ func (v *visit) closeTask() error {
 		c.Facts = append(c.Facts, v.fact("resolution", v.label(explain.Resolution, resolution)))
 		err := v.confirm(c)
 		if no := v.PostFormValue("payout"); no != "" {
-			err = v.confirmPayout(no, c)
+			err = confirmPayout(v, no, c)
 		}
 		if err != nil {
 			return err

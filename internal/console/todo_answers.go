@@ -43,7 +43,7 @@ func (v *visit) newAnswers(tasks []types.Task) (n int, newest int64) {
 	return n, newest
 }
 
-func (v *visit) noteAnswersShown(tasks []types.Task) {
+func noteAnswersShown(v *visit, tasks []types.Task) {
 	n, newest := v.newAnswers(tasks)
 	v.showsAnswers = true
 	if n == 0 {

@@ -13,7 +13,7 @@ import (
 const approvalsInList = 20
 
 // completeApprovals loads the photos and accounts of the approvals that the user can decide in the list.
-func (v *visit) completeApprovals(rows []taskRow, rejections map[string]rejection) error {
+func completeApprovals(v *visit, rows []taskRow, rejections map[string]rejection) error {
 	shown := 0
 	for i := range rows {
 		row := &rows[i]
@@ -24,19 +24,19 @@ func (v *visit) completeApprovals(rows []taskRow, rejections map[string]rejectio
 		if row.Batch == "" {
 			shown++
 		}
-		if err := row.addEvidence(v); err != nil {
+		if err := addEvidence(row, v); err != nil {
 			return err
 		}
-		if err := row.explainClosing(v); err != nil {
+		if err := explainClosing(row, v); err != nil {
 			return err
 		}
-		if err := row.addClosings(v); err != nil {
+		if err := addClosings(row, v); err != nil {
 			return err
 		}
 		if rejections[row.OrderNo].text == "" {
 			continue
 		}
-		rejection, err := v.lastRejection(row.OrderNo) // with its reason
+		rejection, err := lastRejection(v, row.OrderNo) // with its reason
 		if err != nil {
 			return err
 		}
@@ -49,7 +49,7 @@ func (v *visit) completeApprovals(rows []taskRow, rejections map[string]rejectio
 const obstaclesInList = 50
 
 // explainObstacles says why the person cannot approve a payout: a rule refuses it, or it is somebody else's to decide.
-func (v *visit) explainObstacles(rows []taskRow) error {
+func explainObstacles(v *visit, rows []taskRow) error {
 	isOwner, asked := v.caller.Role == string(domain.RoleOwner), 0
 	for i := 0; i < len(rows) && asked < obstaclesInList; i++ {
 		row := &rows[i]
@@ -67,14 +67,14 @@ func (v *visit) explainObstacles(rows []taskRow) error {
 		case len(p.Waiting.BlockedBy) > 0:
 			row.Why = v.say("todo.approval.blocked.why", "why", v.rule(&p.Waiting.BlockedBy[0]).What)
 		case !row.Blocked:
-			row.Why = v.otherApprover(p.Waiting, v.isCaller(p.RequestedBy))
+			row.Why = otherApprover(v, p.Waiting, v.isCaller(p.RequestedBy))
 		}
 	}
 	return nil
 }
 
 // explainClosing gives the reason of a decision not to pay, which approving would overrule.
-func (r *taskRow) explainClosing(v *visit) error {
+func explainClosing(r *taskRow, v *visit) error {
 	for i, f := range domain.Each(r.Task.Over) {
 		if f.Rule != string(domain.RuleReplacementAtRisk) || f.Name != "closed" {
 			continue
@@ -84,7 +84,7 @@ func (r *taskRow) explainClosing(v *visit) error {
 			return err
 		}
 		if p.Closed != nil {
-			r.Over[i].What = v.say("unpaid.closed", "who", v.who(p.Closed.By), "why", p.Closed.Why)
+			r.Over[i].What = v.say("unpaid.closed", "who", who(v, p.Closed.By), "why", p.Closed.Why)
 		}
 	}
 	return nil
@@ -92,7 +92,7 @@ func (r *taskRow) explainClosing(v *visit) error {
 
 // addClosings names the closed payouts that a request comes on top of. Their customer may have been
 // compensated in another way.
-func (r *taskRow) addClosings(v *visit) error {
+func addClosings(r *taskRow, v *visit) error {
 	for some := range slices.Chunk(domain.Each(r.AdditionalTo), payoutsPerFilter) {
 		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
 		if err != nil {
@@ -108,9 +108,9 @@ func (r *taskRow) addClosings(v *visit) error {
 	return nil
 }
 
-func (r *taskRow) addEvidence(v *visit) error {
+func addEvidence(r *taskRow, v *visit) error {
 	if r.Attachments > 0 {
-		files, err := v.attachments(r.PayoutNo, "", false)
+		files, err := attachments(v, r.PayoutNo, "", false)
 		if err != nil {
 			return err
 		}
@@ -125,36 +125,36 @@ func (r *taskRow) addEvidence(v *visit) error {
 		return err
 	}
 	r.Payout = &p
-	earlier, err := v.picturesOfReplaced(&p)
+	earlier, err := picturesOfReplaced(v, &p)
 	r.Pictures = append(r.Pictures, earlier...)
 	return err
 }
 
 // decideInList approves or rejects the payout of a row, and returns where to go on.
-func (v *visit) decideInList() (next string, err error) {
+func decideInList(v *visit) (next string, err error) {
 	no := v.PostFormValue("payout")
-	if err := v.checkRowIsCurrent(no); err != nil {
+	if err := checkRowIsCurrent(v, no); err != nil {
 		return "", err
 	}
-	act := (*visit).actOnPayment
+	act := actOnPayment
 	if v.action() == "approve" { // its row is the confirmation
-		act = (*visit).decidePayment
+		act = decidePayment
 	}
 	answer, err := act(v, no)
 	if client.IsRefusal(err) { // approving may have found a larger excess
-		if changed := v.checkRowIsCurrent(no); changed != nil {
+		if changed := checkRowIsCurrent(v, no); changed != nil {
 			return "", changed
 		}
 	}
 	if err != nil {
 		return "", err
 	}
-	return v.afterApproval(no, answer.Value.Status), nil
+	return afterApproval(v, no, answer.Value.Status), nil
 }
 
 // takeOver cancels a removed agent's request, and returns the Pay form that replaces it. Its customer is
 // listed as unpaid until that form is sent.
-func (v *visit) takeOver(no string) (next string, err error) {
+func takeOver(v *visit, no string) (next string, err error) {
 	p, err := v.merchant.Payout(v.Context(), no)
 	if err != nil {
 		return "", err
@@ -168,19 +168,19 @@ func (v *visit) takeOver(no string) (next string, err error) {
 }
 
 // afterApproval is the payout's page if its code comes to this user, and otherwise To do.
-func (v *visit) afterApproval(no, status string) string {
+func afterApproval(v *visit, no, status string) string {
 	if status != string(domain.AwaitingSMS) {
 		return todoAddress
 	}
 	p, err := v.merchant.Payout(v.Context(), no)
-	if err == nil && p.Waiting != nil && (v.isCaller(p.RequestedBy) || v.isApprover(p.Waiting)) {
+	if err == nil && p.Waiting != nil && (v.isCaller(p.RequestedBy) || isApprover(v, p.Waiting)) {
 		return payoutAddress(no)
 	}
 	return todoAddress // it is approved, whatever the query did
 }
 
 // checkRowIsCurrent refuses an approval whose limits or order are no longer as its row showed them.
-func (v *visit) checkRowIsCurrent(no string) error {
+func checkRowIsCurrent(v *visit, no string) error {
 	if v.action() != "approve" {
 		return nil
 	}
@@ -191,7 +191,7 @@ func (v *visit) checkRowIsCurrent(no string) error {
 	if p.Waiting.RequesterRemoved {
 		return v.wrong("todo.removed")
 	}
-	waiting, err := v.currentApprovals()
+	waiting, err := currentApprovals(v)
 	if err != nil {
 		return err
 	}

@@ -32,16 +32,16 @@ func (b batchRow) Pays() bool {
 func (r taskRow) Tick() string { return r.PayoutNo + " " + r.Figures + " " + r.OrderShown() }
 
 // needsOwnLook reports whether an approval has a warning that a batch's single line would hide.
-func (r taskRow) needsOwnLook() bool {
+func needsOwnLook(r taskRow) bool {
 	ofOrder := r.RefundOpen || r.OrderRefunded != nil || r.OtherPayouts != nil || r.Rejection != ""
 	toCheck := len(r.Typed) > 0 || r.Check != ""
 	return r.Blocked || ofOrder || toCheck || len(r.Doubts()) > 0
 }
 
 // foldBatches takes the plain approvals of each batch out of the rows, if it has several.
-func (v *visit) foldBatches(rows []taskRow) (rest []taskRow, batches []batchRow) {
+func foldBatches(v *visit, rows []taskRow) (rest []taskRow, batches []batchRow) {
 	keyOf := func(r taskRow) string {
-		if !r.Decide || r.Batch == "" || r.needsOwnLook() {
+		if !r.Decide || r.Batch == "" || needsOwnLook(r) {
 			return ""
 		}
 		return r.Task.By + "\n" + r.Batch
@@ -55,13 +55,13 @@ func (v *visit) foldBatches(rows []taskRow) (rest []taskRow, batches []batchRow)
 		case key == "" || len(members[key]) == 1:
 			rest = append(rest, r)
 		case members[key][0].PayoutNo == r.PayoutNo:
-			batches = append(batches, v.batchRow(members[key]))
+			batches = append(batches, newBatchRow(v, members[key]))
 		}
 	}
 	return rest, batches
 }
 
-func (v *visit) batchRow(rows []taskRow) batchRow {
+func newBatchRow(v *visit, rows []taskRow) batchRow {
 	b := batchRow{Rows: slices.SortedFunc(slices.Values(rows), func(a, b taskRow) int { return cmp.Compare(a.BatchRow, b.BatchRow) })}
 	var amounts []types.Money
 	for _, r := range b.Rows {
@@ -75,7 +75,7 @@ func (v *visit) batchRow(rows []taskRow) batchRow {
 	b.Reasons = b.summary(func(r taskRow) string { return explain.ReasonLabel(v.lang, r.Reason, r.ReasonLabel) })
 	b.Items = b.summary(func(r taskRow) string { return r.Item })
 	b.Notes = b.summary(func(r taskRow) string { return r.InternalNote })
-	b.Total = v.sum(amounts)
+	b.Total = sumAmounts(v, amounts)
 	return b
 }
 
@@ -97,7 +97,7 @@ func (b batchRow) summary(of func(taskRow) string) string {
 }
 
 // currentApprovals returns the tasks by their payouts.
-func (v *visit) currentApprovals() (map[string]types.Task, error) {
+func currentApprovals(v *visit) (map[string]types.Task, error) {
 	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
 	if err != nil {
 		return nil, err
@@ -112,12 +112,12 @@ func (v *visit) currentApprovals() (map[string]types.Task, error) {
 }
 
 // approveBatch approves the ticked payouts that are still as their rows showed them, and returns where to go on.
-func (v *visit) approveBatch() (next string, err error) {
+func approveBatch(v *visit) (next string, err error) {
 	ticked := v.PostForm["ticked"]
 	if len(ticked) == 0 {
 		return "", v.wrong("todo.batch.none")
 	}
-	waiting, err := v.currentApprovals()
+	waiting, err := currentApprovals(v)
 	if err != nil {
 		return "", err
 	}
@@ -139,14 +139,14 @@ func (v *visit) approveBatch() (next string, err error) {
 			changed++
 			continue
 		}
-		answer, err := v.decider(no).ApproveFigures(v.Context(), no, t.Figures, "", v.key(no))
+		answer, err := decider(v, no).ApproveFigures(v.Context(), no, t.Figures, "", v.key(no))
 		switch {
 		case client.IsRefusal(err):
 			changed++
 		case err != nil:
 			return "", err
 		case next == todoAddress:
-			next = v.afterApproval(no, answer.Value.Status)
+			next = afterApproval(v, no, answer.Value.Status)
 		}
 	}
 	if changed > 0 {
@@ -156,11 +156,11 @@ func (v *visit) approveBatch() (next string, err error) {
 }
 
 // rejectBatch rejects the ticked payouts that still wait, and fails if somebody has decided another.
-func (v *visit) rejectBatch() error {
+func rejectBatch(v *visit) error {
 	if len(v.PostForm["ticked"]) == 0 {
 		return v.wrong("todo.batch.none")
 	}
-	waiting, err := v.currentApprovals()
+	waiting, err := currentApprovals(v)
 	if err != nil {
 		return err
 	}
@@ -176,13 +176,13 @@ func (v *visit) rejectBatch() error {
 	}
 	if len(amounts) > 0 {
 		facts := []keyValue{{v.say("todo.approval"), v.say("todo.batch", "n", len(numbers))}, v.entered("payment.why", "why")}
-		if err := v.confirm(confirmation{Action: "reject_batch", Amount: new(v.sum(amounts)), Danger: true, Facts: facts}); err != nil {
+		if err := v.confirm(confirmation{Action: "reject_batch", Amount: new(sumAmounts(v, amounts)), Danger: true, Facts: facts}); err != nil {
 			return err
 		}
 	}
 	// Of the decided ones, the ledger tells a repeated form from one that came after somebody's approval.
 	for _, no := range slices.Concat(numbers, decided) {
-		if _, err := v.decider(no).Reject(v.Context(), no, v.text("why"), v.key("reject-"+no)); err != nil {
+		if _, err := decider(v, no).Reject(v.Context(), no, v.text("why"), v.key("reject-"+no)); err != nil {
 			return err
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // requestBatch has the agent request payouts of 60.00, which all need approval, on the orders b1, b2 and so on.
-func (s *clearingSite) requestBatch(n int) (numbers []string) {
+func requestBatch(s *clearingSite, n int) (numbers []string) {
 	s.t.Helper()
 	var rows []types.BatchRequest
 	for i := range n {
@@ -22,11 +22,11 @@ func (s *clearingSite) requestBatch(n int) (numbers []string) {
 		s.must(nil, s.platform().PutOrder(s.t.Context(), order, types.OrderFacts{State: "completed", Customer: "buyer-" + order, Payee: fmt.Sprintf("bank:62000000000001%02d, 林梅", i), Total: apitest.CNY("150.00")}))
 		rows = append(rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{OrderNo: order, Money: apitest.CNY("60.00"), Reason: "price_difference", Entry: "batch"}})
 	}
-	return s.sendBatch(rows)
+	return sendBatch(s, rows)
 }
 
 // sendBatch requests payouts as the agent, and enters their code.
-func (s *clearingSite) sendBatch(rows []types.BatchRequest) (numbers []string) {
+func sendBatch(s *clearingSite, rows []types.BatchRequest) (numbers []string) {
 	s.t.Helper()
 	amy := s.As(apitest.Agent).Merchant("m1")
 	asked, err := amy.Batch(s.t.Context(), rows)
@@ -51,7 +51,7 @@ func (s *clearingSite) sendBatch(rows []types.BatchRequest) (numbers []string) {
 func TestBatchIsOneRow(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	numbers := s.requestBatch(11)
+	numbers := requestBatch(s, 11)
 	page := s.wang.get(todoAddress)
 	page.has(t, english("todo.batch", "n", 11), "¥660.00")
 	page.lacks(t, `value="approve"`)
@@ -82,7 +82,7 @@ func TestBatchIsOneRow(t *testing.T) {
 func TestTellingTheCustomerEndsTheRow(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	numbers := s.requestBatch(2)
+	numbers := requestBatch(s, 2)
 	s.must(s.owner().Approve(t.Context(), numbers[0], ""))
 	poll.Until(t, "it is paid", func() bool { return s.payout(numbers[0]).Status == "PAID" })
 	phone := s.upToDate(apitest.Agent)
@@ -96,7 +96,7 @@ func TestTellingTheCustomerEndsTheRow(t *testing.T) {
 func TestBatchIsRejectedAsTicked(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	numbers := s.requestBatch(3)
+	numbers := requestBatch(s, 3)
 	question := s.wang.act(todoAddress, "reject_batch", "ticked", numbers[0], "ticked", numbers[1], "why", "the wrong week")
 	question.has(t, "¥120.00")
 	for range 2 { // a double click
@@ -115,7 +115,7 @@ func TestBatchIsRejectedAsTicked(t *testing.T) {
 func TestRejectingABatchReportsAColleaguesApproval(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	numbers := s.requestBatch(2)
+	numbers := requestBatch(s, 2)
 	s.must(s.owner().Approve(t.Context(), numbers[0], ""))
 	page := s.wang.confirmed(s.wang.act(todoAddress, "reject_batch", "ticked", numbers[0], "ticked", numbers[1]))
 	page.has(t, `class="problem"`, numbers[0])
@@ -135,7 +135,7 @@ func TestBatchHidesNoSharedHolder(t *testing.T) {
 			OrderNo: order, Money: apitest.CNY("60.00"), Reason: "quality", Entry: "batch", Payee: fmt.Sprintf("bank:62000000000001%02d, %s", i, holder),
 		}})
 	}
-	s.sendBatch(rows)
+	sendBatch(s, rows)
 	page := s.wang.get(todoAddress)
 	page.has(t, english("todo.batch", "n", 2))
 	for _, words := range []string{english("todo.same_holder", "n", 1), english(doubtPerson)} {
@@ -148,7 +148,7 @@ func TestBatchHidesNoSharedHolder(t *testing.T) {
 func TestApprovingABatchReportsAColleaguesRejection(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	numbers := s.requestBatch(2)
+	numbers := requestBatch(s, 2)
 	page := s.wang.get(todoAddress)
 	s.must(s.owner().Reject(t.Context(), numbers[0], "too much"))
 	s.wang.pressOn(page, "approve_batch").has(t, english("todo.batch.changed", "n", 1))

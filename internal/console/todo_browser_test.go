@@ -31,7 +31,7 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 	owner.took("a complaint with its resend", 3, 0)
 	isPaid(resend)
 
-	batch := s.requestBatch(11)
+	batch := requestBatch(s, 11)
 	owner.open(todoAddress)
 	owner.sound("todo-batch")
 	owner.choose(`.batch summary`)
@@ -76,7 +76,7 @@ func TestComplaintsAndBatchesOnAPhone(t *testing.T) {
 
 func TestRestOfABatchIsRejected(t *testing.T) {
 	s := newTypingShop(t)
-	batch := s.requestBatch(3)
+	batch := requestBatch(s, 3)
 	owner := newSmallPhone(newChrome(t, s.site), "wang")
 	owner.open(todoAddress)
 	owner.choose(`.batch summary`)
@@ -100,7 +100,7 @@ func TestRestOfABatchIsRejected(t *testing.T) {
 
 func TestBusyToDoKeepsItsPosition(t *testing.T) {
 	s := newTypingShop(t)
-	s.fillToDo()
+	fillToDo(s)
 	owner := newSmallPhone(newChrome(t, s.site), "wang")
 	show := func(name string, width, height int64, dark bool) {
 		owner.turn(look{width, "zh-Hans", dark, true})

@@ -49,10 +49,10 @@ func (r taskRow) Doubts() (all []string) {
 }
 
 // doubtfulFirst makes the rows of tasks, and otherwise keeps their order.
-func (v *visit) doubtfulFirst(tasks []types.Task) []taskRow {
+func doubtfulFirst(v *visit, tasks []types.Task) []taskRow {
 	var doubtful, routine []taskRow
 	for _, t := range tasks {
-		if row := v.taskRow(t); row.Doubts() != nil {
+		if row := newTaskRow(v, t); row.Doubts() != nil {
 			doubtful = append(doubtful, row)
 		} else {
 			routine = append(routine, row)

@@ -21,7 +21,7 @@ func (s *site) recheckOrders() {
 
 // fillToDo leaves twelve rows for the owner to decide, and returns two of the four risky payouts. The others are
 // on typed orders that the upload contradicts.
-func (s *clearingSite) fillToDo() (twice, stranger string) {
+func fillToDo(s *clearingSite) (twice, stranger string) {
 	s.recheckOrders()
 	s.allowTypedOrders()
 	names := []string{"林梅", "张伟", "孙丽", "王芳", "陈静", "刘洋", "赵敏", "周杰", "吴桐", "郑爽", "何平", "高远"}
@@ -50,14 +50,14 @@ func (s *clearingSite) fillToDo() (twice, stranger string) {
 	s.uploadOrder(order(8), customer(8), "128.00")
 	s.uploadOrder(order(9), customer(9), "98.00")
 	s.must(nil, s.platform().PutOrder(s.t.Context(), order(10), types.OrderFacts{State: "cancelled", Customer: customer(10), Total: apitest.CNY("128.00")}))
-	s.requestBatch(3)
+	requestBatch(s, 3)
 	return twice, stranger
 }
 
 func TestOnlyDoubtsStandOut(t *testing.T) {
 	t.Parallel()
 	s := newTypingShop(t)
-	twice, stranger := s.fillToDo()
+	twice, stranger := fillToDo(s)
 	_, list, _ := strings.Cut(s.wang.get(todoAddress).html, `class="task-rows"`)
 	list, _, _ = strings.Cut(list, "</ul>")
 	rows := strings.Split(list, "<li")[1:]

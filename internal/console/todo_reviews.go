@@ -21,11 +21,11 @@ type reviewDay struct {
 }
 
 // troubleWith names a task that casts doubt on where a payout's money went, or returns "".
-func (v *visit) troubleWith(payoutNo string, tasks []types.Task) string {
+func troubleWith(v *visit, payoutNo string, tasks []types.Task) string {
 	for _, t := range tasks {
 		doubts := t.Kind == "dispute" || t.Kind == "misdirected" || t.Kind == "break"
 		if doubts && t.PayoutNo == payoutNo {
-			return v.taskRow(t).What
+			return newTaskRow(v, t).What
 		}
 	}
 	return ""
@@ -38,7 +38,7 @@ func (r *reviews) add(v *visit, row taskRow) {
 	}
 	day := r.dayOf(row.Task.Since.In(v.zone).Format(time.DateOnly))
 	day.Rows = append(day.Rows, row)
-	day.Total = v.sum([]types.Money{day.Total, *row.Money})
+	day.Total = sumAmounts(v, []types.Money{day.Total, *row.Money})
 }
 
 func (r *reviews) dayOf(date string) *reviewDay {

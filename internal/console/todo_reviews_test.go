@@ -12,7 +12,7 @@ import (
 )
 
 // expectReview checks that a payout's row is singled out with a text, or is in the day's line if that is "".
-func (s *clearingSite) expectReview(no, text string) {
+func expectReview(s *clearingSite, no, text string) {
 	s.t.Helper()
 	row := regexp.MustCompile(`(?s)<li([^>]*) data-payout="` + no + `">(.*?)</li>`).FindStringSubmatch(s.wang.get(todoAddress).html)
 	if row == nil || strings.Contains(row[2], `value="review"`) == (text == "") || !strings.Contains(row[2], text) {
@@ -45,7 +45,7 @@ func TestReviewOfAReplacement(t *testing.T) {
 				q.Replaces = no
 				no = s.send(q, "PAID")
 			}
-			s.expectReview(no, c.want)
+			expectReview(s, no, c.want)
 		})
 	}
 }
@@ -60,8 +60,8 @@ func TestReviewOfOneAccountOnSeveralOrders(t *testing.T) {
 			q.Customer = "lily"
 			return s.send(q, "PAID")
 		}
-		s.expectReview(pay("t1", "8.00"), "")
-		s.expectReview(pay("t2", "9.00"), want)
+		expectReview(s, pay("t1", "8.00"), "")
+		expectReview(s, pay("t2", "9.00"), want)
 	}
 }
 
@@ -73,8 +73,8 @@ func TestReviewOfTheSameAmountTwice(t *testing.T) {
 		first := s.send(typedRequest("t1", "8.00", "lin", "林梅"), "PAID")
 		q := typedRequest("t1", amount, "lin", "林梅")
 		q.AdditionalTo = &[]string{first}
-		s.expectReview(s.send(q, "PAID"), want)
-		s.expectReview(first, "")
+		expectReview(s, s.send(q, "PAID"), want)
+		expectReview(s, first, "")
 	}
 }
 

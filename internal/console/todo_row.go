@@ -82,13 +82,13 @@ func (r taskRow) Marked() bool {
 	return r.Why != "" || r.Detail != "" || changed || recurs || r.PayeeOrigin == string(domain.PayeeReplaced)
 }
 
-func (v *visit) taskRow(t types.Task) taskRow {
+func newTaskRow(v *visit, t types.Task) taskRow {
 	namesAccount := t.PayeeOrigin != "" && t.PayeeOrigin != string(domain.PayeeOfOrder)
 	t.PayeeOrigin = v.unusualOrigin(t.PayeeOrigin)
 	t.Money = cmp.Or(t.Due, t.Money)
-	row := taskRow{Task: t, What: v.say("todo." + t.Kind), Since: v.at(t.Since), Until: v.at(t.Until), Age: v.age(t.Since), Tone: "wait", namesAccount: namesAccount}
+	row := taskRow{Task: t, What: v.say("todo." + t.Kind), Since: v.at(t.Since), Until: v.at(t.Until), Age: age(v, t.Since), Tone: "wait", namesAccount: namesAccount}
 	if t.By != "" {
-		row.By = v.who(t.By)
+		row.By = who(v, t.By)
 	}
 	if t.PayoutNo != "" {
 		row.Href = payoutAddress(t.PayoutNo)
@@ -99,11 +99,11 @@ func (v *visit) taskRow(t types.Task) taskRow {
 	if t.Replaceable != "" && t.AllowanceLeft == nil && t.OrderNo != "" && v.open(&payPage) {
 		row.Again = payAgainAddress(t.OrderNo, t.PayoutNo)
 	}
-	row.Elsewhere = v.elsewhereRows(domain.Each(t.PaidElsewhere))
+	row.Elsewhere = elsewhereRows(v, domain.Each(t.PaidElsewhere))
 	if t.PaidElsewhere != nil {
-		row.elsewhereSum = v.sum(amountsOf(t.PaidElsewhere))
+		row.elsewhereSum = sumAmounts(v, amountsOf(t.PaidElsewhere))
 	}
-	row.Typed = v.typedOrderLines(&t, domain.Each(t.Over))
+	row.Typed = typedOrderLines(v, &t, domain.Each(t.Over))
 	row.describe(v)
 	if t.RequesterRemoved {
 		row.Why, row.Next = v.say("todo.removed"), ""
@@ -114,7 +114,7 @@ func (v *visit) taskRow(t types.Task) taskRow {
 		row.What, row.Why = v.say("record.voided.mark"), v.say("todo.simulated")
 	}
 	if t.Unpaid {
-		row.Tone, row.MayClose = "bad", v.mayClose(t.By)
+		row.Tone, row.MayClose = "bad", mayClose(v, t.By)
 	}
 	if todo.IsRest(&t) {
 		row.describeRest(v)
@@ -124,8 +124,8 @@ func (v *visit) taskRow(t types.Task) taskRow {
 
 // describeRest leads to the case, unless the person cannot open it.
 func (r *taskRow) describeRest(v *visit) {
-	r.What, r.Next, r.MayClose = v.say("todo.dispute.rest"), v.say("todo.next.dispute"), v.mayCloseRest()
-	r.FollowUp = v.followUpForm(r.OrderNo, r.ID, r.Reason, r.Money)
+	r.What, r.Next, r.MayClose = v.say("todo.dispute.rest"), v.say("todo.next.dispute"), mayCloseRest(v)
+	r.FollowUp = followUpForm(v, r.OrderNo, r.ID, r.Reason, r.Money)
 	switch {
 	case !v.can("get-dispute"):
 		r.Href, r.Next = payoutAddress(r.PayoutNo), ""
@@ -146,9 +146,9 @@ func (r *taskRow) describe(v *visit) {
 		if r.Blocked {
 			r.Why = v.say("todo.approval.blocked")
 		} else if !hasTypedOrder(over) || r.TypedOrder != nil { // the owner cannot request a payout on an unknown order
-			r.Less = v.payLessAddress(r.OrderNo, r.PayoutNo)
+			r.Less = payLessAddress(v, r.OrderNo, r.PayoutNo)
 		}
-		r.Check = v.approversCheck(over)
+		r.Check = approversCheck(v, over)
 		for _, f := range over {
 			r.Over = append(r.Over, v.rule(&f))
 		}
@@ -171,9 +171,9 @@ func (r *taskRow) describe(v *visit) {
 		r.Href, r.Why, r.Tone = Root+findingsPath, r.Detail, "bad"
 		r.Close = r.Yours
 	case todo.Failed, todo.Returned, todo.Refused:
-		r.Why, r.Tone = v.failure(r.Detail, r.ProviderError), "bad"
+		r.Why, r.Tone = failure(v, r.Detail, r.ProviderError), "bad"
 	case todo.Rejected, todo.Cancelled:
-		r.Why, r.Tone = v.declinedWhy(&r.Task), "bad"
+		r.Why, r.Tone = declinedWhy(v, &r.Task), "bad"
 		if r.LoweredTo != nil {
 			r.describeLowered(v)
 		}
@@ -194,7 +194,7 @@ func (r *taskRow) describe(v *visit) {
 		if hasText("todo.expired." + r.Detail) {
 			r.Why = v.say("todo.expired." + r.Detail)
 		}
-		if rule := v.stoppingRule(r.StoppedBy); rule != "" {
+		if rule := stoppingRule(v, r.StoppedBy); rule != "" {
 			r.Why = v.say("todo.stopped", "rule", rule)
 		}
 	case todo.Refund:
@@ -206,7 +206,7 @@ func (r *taskRow) describe(v *visit) {
 		r.Tone = "bad"
 		r.Overdue = r.Task.Until != nil && r.Task.Until.Before(v.c.now())
 		if r.OpenedBy != "" {
-			r.Why = v.say("todo.dispute.by", "who", v.who(r.OpenedBy))
+			r.Why = v.say("todo.dispute.by", "who", who(v, r.OpenedBy))
 		}
 		if r.DisputeKind != "" {
 			r.What = v.say("todo.dispute.kind", "kind", v.label(explain.DisputeKind, r.DisputeKind))
@@ -251,18 +251,18 @@ func (r *taskRow) describeLowered(v *visit) {
 }
 
 // declinedWhy is a person's reason, or the rule that ended the payout.
-func (v *visit) declinedWhy(t *types.Task) string {
+func declinedWhy(v *visit, t *types.Task) string {
 	if t.DecidedBy != "" {
-		return v.say("todo."+t.Kind+".by", "who", v.who(t.DecidedBy), "why", t.Detail)
+		return v.say("todo."+t.Kind+".by", "who", who(v, t.DecidedBy), "why", t.Detail)
 	}
 	if key := texts.Cancellation(t.Detail); key != "" {
 		return v.say(key)
 	}
-	return cmp.Or(v.stoppingRule(t.Detail), t.Detail)
+	return cmp.Or(stoppingRule(v, t.Detail), t.Detail)
 }
 
 // age says roughly how long ago a time was; "" for nil.
-func (v *visit) age(since *time.Time) string {
+func age(v *visit, since *time.Time) string {
 	if since == nil {
 		return ""
 	}

@@ -24,11 +24,11 @@ func (v *visit) otherShops() []otherShop {
 	v.others = []otherShop{}
 	seen := []string{v.merchant.ID()}
 	for _, role := range v.caller.Roles {
-		if !v.worksIn(role) || slices.Contains(seen, role.Merchant) || len(seen) > otherShopsSearched {
+		if !worksIn(v, role) || slices.Contains(seen, role.Merchant) || len(seen) > otherShopsSearched {
 			continue
 		}
 		seen = append(seen, role.Merchant)
-		shop, err := v.visitShop(role)
+		shop, err := visitShop(v, role)
 		if err != nil {
 			v.c.o.Log.InfoContext(v.Context(), "console: cannot read the tasks of another shop", "merchant", role.Merchant, "error", err)
 			v.unreadShops = append(v.unreadShops, role.Merchant)
@@ -41,7 +41,7 @@ func (v *visit) otherShops() []otherShop {
 
 // worksIn reports whether the tasks of a role belong on the person's present To do. Whoever runs a
 // marketplace looks at one merchant at a time.
-func (v *visit) worksIn(role types.Membership) bool {
+func worksIn(v *visit, role types.Membership) bool {
 	pays := func(name string) bool { return name == string(domain.RoleOwner) || name == string(domain.RoleAgent) }
 	if v.ownShop != "" {
 		return pays(role.Role) && v.runsOwnShops()
@@ -50,7 +50,7 @@ func (v *visit) worksIn(role types.Membership) bool {
 }
 
 // visitShop reads a shop's tasks as if the person had opened its To do.
-func (v *visit) visitShop(role types.Membership) (shop otherShop, err error) {
+func visitShop(v *visit, role types.Membership) (shop otherShop, err error) {
 	r, err := http.NewRequestWithContext(v.Context(), http.MethodGet, withMerchant(todoAddress, role.Merchant), nil)
 	if err != nil {
 		return shop, err
@@ -74,9 +74,9 @@ func (v *visit) visitShop(role types.Membership) (shop otherShop, err error) {
 }
 
 // unreadShopNotices name the shops whose tasks are missing, so that nobody takes them to have none.
-func (v *visit) unreadShopNotices() (all []string) {
+func unreadShopNotices(v *visit) (all []string) {
 	for _, id := range v.unreadShops {
-		all = append(all, v.say("todo.unread", "shop", v.merchantName(id)))
+		all = append(all, v.say("todo.unread", "shop", merchantName(v, id)))
 	}
 	return all
 }
@@ -116,14 +116,14 @@ func (t *todoView) addOtherShops(v *visit) error {
 			})
 			continue
 		}
-		tasks, err := shop.shopTasks()
+		tasks, err := newShopTasks(shop.visit)
 		if err != nil {
 			return err
 		}
 		tasks.Suffix = "-" + hashOf(shop.merchant.ID())
 		t.Shops = append(t.Shops, tasks)
 	}
-	t.Unread = v.unreadShopNotices()
+	t.Unread = unreadShopNotices(v)
 	t.Elsewhere = slices.DeleteFunc(t.Elsewhere, func(e tasksElsewhere) bool { return e.Count == 0 })
 	// An action leads to its shop's To do, where nothing should have moved.
 	slices.SortStableFunc(t.Shops, func(a, b *shopTasks) int { return strings.Compare(a.Form.Merchant, b.Form.Merchant) })

@@ -143,7 +143,7 @@ func TestAge(t *testing.T) {
 	for ago, want := range map[time.Duration]string{
 		-time.Second: "just now", 59 * time.Minute: "59 min ago", 47 * time.Hour: "47 h ago", 424 * 24 * time.Hour: "424 days ago",
 	} {
-		if got := v.age(new(now.Add(-ago))); got != want {
+		if got := age(v, new(now.Add(-ago))); got != want {
 			t.Errorf("%s: %q, want %q", ago, got, want)
 		}
 	}
@@ -173,7 +173,7 @@ func TestManyBreaksAreOneRow(t *testing.T) {
 	v := &visit{lang: explain.English}
 	one, twice := taskRow{Task: types.Task{Kind: "break"}}, taskRow{Task: types.Task{Kind: "break", OtherPayout: "P2"}}
 	for breaks, want := range map[int]int{breaksListed: breaksListed + 1, breaksListed + 1: 2} {
-		if got := v.foldBreaks(append(slices.Repeat([]taskRow{one}, breaks), twice)); len(got) != want {
+		if got := foldBreaks(v, append(slices.Repeat([]taskRow{one}, breaks), twice)); len(got) != want {
 			t.Errorf("%d breaks and a double payment have %d rows, want %d", breaks, len(got), want)
 		}
 	}
@@ -253,7 +253,7 @@ func TestCaseIsOverdueAfterItsDeadline(t *testing.T) {
 	t.Parallel()
 	v := &visit{c: newSite(t).consoles[0], lang: "en", zone: time.UTC}
 	for left, want := range map[time.Duration]bool{time.Hour: false, -time.Hour: true} {
-		row := v.taskRow(types.Task{Kind: "dispute", Until: new(v.c.now().Add(left))})
+		row := newTaskRow(v, types.Task{Kind: "dispute", Until: new(v.c.now().Add(left))})
 		if row.Overdue != want {
 			t.Errorf("with %s left, overdue is %t", left, row.Overdue)
 		}

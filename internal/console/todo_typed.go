@@ -3,7 +3,7 @@ package console
 import "github.com/amends-ledger/amends/api/types"
 
 // typedOrderLines say how a typed order compares with the uploaded one, or that the approver has to look it up.
-func (v *visit) typedOrderLines(t *types.Task, over []types.Failure) (lines []string) {
+func typedOrderLines(v *visit, t *types.Task, over []types.Failure) (lines []string) {
 	check := t.TypedOrder
 	switch {
 	case check == nil && hasTypedOrder(over):

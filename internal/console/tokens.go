@@ -19,7 +19,7 @@ const tokensPath = "/platform/tokens"
 var tokensHandler = handler{
 	of: &tokensPage, actions: []string{"issue", "revoke"},
 	get:  showTokens,
-	post: func(v *visit) (any, error) { return v.orShow(showTokens)(v.actOnTokens()) },
+	post: func(v *visit) (any, error) { return orShow(v, showTokens)(actOnTokens(v)) },
 }
 
 type tokensView struct {
@@ -40,24 +40,24 @@ type tokenRow struct {
 	Shop            string // the merchant's name
 }
 
-func (v *visit) expiryOf(t *types.AccessToken) *moment {
+func expiryOf(v *visit, t *types.AccessToken) *moment {
 	if t.LastsUntilRevoked() {
 		return nil
 	}
 	return v.at(&t.ExpiresAt)
 }
 
-func (v *visit) tokenRows() (rows []tokenRow, _ *pager, _ error) {
+func tokenRows(v *visit) (rows []tokenRow, _ *pager, _ error) {
 	list, err := v.api.AccessTokens(v.Context())
 	tokens, pager := pageOf(v, list.Tokens)
 	for _, t := range tokens {
-		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), v.expiryOf(&t), strings.Fields(strings.ReplaceAll(t.Abilities, ",", " ")), v.merchantName(t.Merchant)})
+		rows = append(rows, tokenRow{t, roleValue(t.Membership), v.at(&t.IssuedAt), expiryOf(v, &t), strings.Fields(strings.ReplaceAll(t.Abilities, ",", " ")), merchantName(v, t.Merchant)})
 	}
 	return rows, pager, err
 }
 
 func showTokens(v *visit) (any, error) {
-	rows, pager, err := v.tokenRows()
+	rows, pager, err := tokenRows(v)
 	if err != nil {
 		return nil, err
 	}
@@ -68,13 +68,13 @@ func showTokens(v *visit) (any, error) {
 	return view, nil
 }
 
-func (v *visit) actOnTokens() (any, error) {
+func actOnTokens(v *visit) (any, error) {
 	const back = Root + tokensPath
 	if v.action() == "revoke" {
 		id := v.PostFormValue("id")
-		facts := append([]keyValue{{v.say("tokens.id"), id}}, v.factsOf(roleIn(v.PostFormValue("member")))...)
+		facts := append([]keyValue{{v.say("tokens.id"), id}}, factsOf(v, roleIn(v.PostFormValue("member")))...)
 		list, err := v.api.AccessTokens(v.Context(), client.Leaving(id))
-		if err := v.confirm(confirmation{Action: "revoke_token", Facts: facts, Remaining: v.orUnknown(list.Remaining, err), Danger: true}); err != nil {
+		if err := v.confirm(confirmation{Action: "revoke_token", Facts: facts, Remaining: orUnknown(v, list.Remaining, err), Danger: true}); err != nil {
 			return nil, err
 		}
 		if err := v.api.RevokeToken(v.Context(), id); err != nil {
@@ -82,7 +82,7 @@ func (v *visit) actOnTokens() (any, error) {
 		}
 		return v.goTo(back)
 	}
-	m := v.typedMembership()
+	m := typedMembership(v)
 	if m.Merchant == "" && (m.Role == string(domain.RoleOwner) || m.Role == string(domain.RoleAgent)) {
 		return nil, v.wrongField("of", "people.merchant.needed")
 	}
@@ -102,8 +102,8 @@ func (v *visit) actOnTokens() (any, error) {
 		Role: m.Role, Merchant: m.Merchant, Account: m.Account, Seconds: int64(days) * int64(24*time.Hour/time.Second), Abilities: string(abilities),
 	})
 	if err != nil {
-		return nil, v.membershipError(m, err)
+		return nil, membershipError(v, m, err)
 	}
-	v.show(http.StatusOK, "secret", &secretView{Kind: "token", Secret: token.Token, Facts: v.factsOf(token.Membership), Expires: v.expiryOf(&token), Back: back}, nil)
+	v.show(http.StatusOK, "secret", &secretView{Kind: "token", Secret: token.Token, Facts: factsOf(v, token.Membership), Expires: expiryOf(v, &token), Back: back}, nil)
 	return answered{}, nil
 }

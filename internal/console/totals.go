@@ -25,7 +25,7 @@ func (s *bookedSum) add(b types.Booked) {
 	s.payouts += b.Paid.Count
 }
 
-func (s bookedSum) booked() bool {
+func asBooked(s bookedSum) bool {
 	return s.paid != 0 || s.payouts > 0 || s.returned != 0 || s.recovered != 0
 }
 
@@ -45,14 +45,14 @@ func (s bookedSum) parts(v *visit, currency string) []keyValue {
 }
 
 // payoutsHead keeps money that is only reserved apart from money that moved.
-func (v *visit) payoutsHead(totals *types.Totals) *tableHead {
-	head := v.totalsHead(totals, []sumOf{{"records.reserved", openStates()}})
-	head.Sums = append(v.netPaid(totals.Booked), head.Sums...)
+func payoutsHead(v *visit, totals *types.Totals) *tableHead {
+	head := totalsHead(v, totals, []sumOf{{"records.reserved", openStates()}})
+	head.Sums = append(netPaid(v, totals.Booked), head.Sums...)
 	return head
 }
 
 // netPaid is that figure with its parts, for each currency.
-func (v *visit) netPaid(booked []types.Booked) (all []keyValue) {
+func netPaid(v *visit, booked []types.Booked) (all []keyValue) {
 	for _, b := range booked {
 		var s bookedSum
 		s.add(b)
@@ -66,7 +66,7 @@ func (v *visit) netPaid(booked []types.Booked) (all []keyValue) {
 func openStates() []string { return stateGroups[1].states }
 
 // totalsHead is the head of a table whose totals the API has added up. Sums without rows are left out.
-func (v *visit) totalsHead(totals *types.Totals, sums []sumOf) *tableHead {
+func totalsHead(v *visit, totals *types.Totals, sums []sumOf) *tableHead {
 	head := &tableHead{Count: totals.Count, More: totals.Truncated}
 	for _, s := range sums {
 		var shown []string

@@ -105,7 +105,7 @@ func TestPolicyErrorsAreTranslated(t *testing.T) {
 			t.Fatalf("%s accepts a nested list", k.Name)
 		}
 		for _, lang := range chinese {
-			got := (&visit{lang: lang}).policyError(mistakes[0])
+			got := policyError((&visit{lang: lang}), mistakes[0])
 			if !strings.Contains(got, k.Name) || strings.Contains(got, "policy.expected") || englishPhrase.MatchString(got) {
 				t.Errorf("%s: %s became %q", lang, mistakes[0], got)
 			}

@@ -71,7 +71,7 @@ func TestMessageNamesTheKindOfAccount(t *testing.T) {
 	t.Parallel()
 	v := &visit{lang: "zh-Hans"}
 	v.about.Profile.Name = "青禾"
-	if got := v.customerMessage(&types.Payout{Money: apitest.CNY("5.00"), Payee: "alipay:139****5678, 李**"}); !strings.Contains(got, "支付宝 139****5678") {
+	if got := customerMessage(v, &types.Payout{Money: apitest.CNY("5.00"), Payee: "alipay:139****5678, 李**"}); !strings.Contains(got, "支付宝 139****5678") {
 		t.Error(got)
 	}
 }

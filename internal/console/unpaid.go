@@ -14,12 +14,12 @@ import (
 const payoutsPerFilter = 50
 
 // mayClose reports whether the user can decide that a payout of this requester will not be paid.
-func (v *visit) mayClose(requester string) bool {
+func mayClose(v *visit, requester string) bool {
 	return v.can("close-unpaid-payouts") && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(requester))
 }
 
 // closeUnpaid records, once it is confirmed, that the customers of the payouts, or the rests of the cases, will not be paid.
-func (v *visit) closeUnpaid(numbers []string) error {
+func closeUnpaid(v *visit, numbers []string) error {
 	why := v.text("close_why")
 	if len(numbers) == 0 {
 		return v.wrong("todo.review.none")
@@ -40,7 +40,7 @@ func (v *visit) closeUnpaid(numbers []string) error {
 		}
 		for _, p := range page.Payouts {
 			if p.Owed != nil && slices.Contains(some, p.Owed.Dispute) {
-				amounts = c.addDebt(amounts, p.Owed.Dispute, p.OrderNo, p.Owed.Rest)
+				amounts = addDebt(&c, amounts, p.Owed.Dispute, p.OrderNo, p.Owed.Rest)
 			}
 			if !slices.Contains(some, p.PayoutNo) {
 				continue
@@ -48,13 +48,13 @@ func (v *visit) closeUnpaid(numbers []string) error {
 			if p.Promise != nil && domain.PayoutState(p.Status).GaveBack() { // a declined one may have been mistyped
 				p.Money = *cmp.Or(p.Promise.Due, &p.Promise.Promised)
 			}
-			amounts = c.addDebt(amounts, p.PayoutNo, p.OrderNo, &p.Money)
+			amounts = addDebt(&c, amounts, p.PayoutNo, p.OrderNo, &p.Money)
 			if slices.Contains(openStates(), p.Status) {
 				c.Warning = v.say("unpaid.close.pending")
 			}
 		}
 	}
-	c.Amount = new(v.sum(amounts))
+	c.Amount = new(sumAmounts(v, amounts))
 	if err := v.confirm(c); err != nil {
 		return err
 	}
@@ -66,7 +66,7 @@ func (v *visit) closeUnpaid(numbers []string) error {
 }
 
 // addDebt shows a debt that is to be closed, and appends its amount unless that is nil.
-func (c *confirmation) addDebt(amounts []types.Money, no, orderNo string, amount *types.Money) []types.Money {
+func addDebt(c *confirmation, amounts []types.Money, no, orderNo string, amount *types.Money) []types.Money {
 	if amount == nil {
 		c.Facts = append(c.Facts, keyValue{no, cmp.Or(orderNo, "–")})
 		return amounts
@@ -99,7 +99,7 @@ type restView struct {
 }
 
 // debtInWords names the amount that is owed for a listed payout, if that is known and not the payout's own.
-func (v *visit) debtInWords(p *types.Payout) string {
+func debtInWords(v *visit, p *types.Payout) string {
 	words := v.say("todo.unpaid")
 	if p.UnpaidSince == nil {
 		words = v.say("todo.dispute.rest")
@@ -112,11 +112,11 @@ func (v *visit) debtInWords(p *types.Payout) string {
 	return words + " · " + money
 }
 
-func (v *visit) unpaidView(p *types.Payout) unpaidView {
+func newUnpaidView(v *visit, p *types.Payout) unpaidView {
 	refused := p.ProviderError != nil && p.ProviderError.Retrying
 	retried := (refused || p.Status == string(domain.Unknown)) && p.Closed == nil // closing it stops the retries
 	closable := p.UnpaidSince != nil || retried
-	view := unpaidView{IsListed: p.Owed != nil, MayClose: closable && v.mayClose(p.RequestedBy)}
+	view := unpaidView{IsListed: p.Owed != nil, MayClose: closable && mayClose(v, p.RequestedBy)}
 	fits := p.Replaceable != "" && p.AllowanceLeft == nil
 	offered := fits || p.Status == string(domain.Refused)
 	if offered && p.OrderNo != "" && v.can("request-payout") {
@@ -126,13 +126,13 @@ func (v *visit) unpaidView(p *types.Payout) unpaidView {
 		view.Reopen = shopsPath + escape(v.about.ID)
 	}
 	if p.Owed != nil && p.Owed.Dispute != "" {
-		view.Rest = &restView{Amount: p.Owed.Rest, Pay: v.followUpForm(p.OrderNo, p.Owed.Dispute, p.Reason, p.Owed.Rest)}
-		if v.mayCloseRest() && v.open(&casePage) {
+		view.Rest = &restView{Amount: p.Owed.Rest, Pay: followUpForm(v, p.OrderNo, p.Owed.Dispute, p.Reason, p.Owed.Rest)}
+		if mayCloseRest(v) && v.open(&casePage) {
 			view.Rest.Close = caseAddress(p.Owed.Dispute) + "#close-rest"
 		}
 	}
 	if p.Closed != nil {
-		view.ClosedBy, view.ClosedAt = v.who(p.Closed.By), v.at(&p.Closed.At)
+		view.ClosedBy, view.ClosedAt = who(v, p.Closed.By), v.at(&p.Closed.At)
 	}
 	return view
 }

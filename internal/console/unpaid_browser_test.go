@@ -41,10 +41,10 @@ func TestStoryInbox(t *testing.T) {
 			amy.confirm(first)
 
 			owner.open(payoutAddress(first))
-			owner.showsPicture()
+			showsPicture(owner)
 			owner.sound("inbox-1-approval")
 			owner.press(`#menu a[href^="/console/todo"]`)
-			owner.showsPicture()
+			showsPicture(owner)
 			owner.sound("inbox-2-todo")
 			owner.choose(`#reject-` + first + ` summary`)
 			owner.fill("why", "补 60 元即可")
@@ -99,7 +99,7 @@ func TestStoryInbox(t *testing.T) {
 }
 
 // showsPicture waits until the browser has decoded an attached picture.
-func (b *tab) showsPicture() {
+func showsPicture(b *tab) {
 	b.t.Helper()
 	b.await("the picture", func() bool { return ask[bool](b, `document.querySelector('.pictures img')?.naturalWidth > 0`) })
 }

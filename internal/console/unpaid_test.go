@@ -58,7 +58,7 @@ func (s *site) resolve(no, outcome string) {
 }
 
 // leaveUnpaid adds a returned payout.
-func (s *formSite) leaveUnpaid() {
+func leaveUnpaid(s *formSite) {
 	s.openShop()
 	s.giveBack(s.request("1.00", "PAID"))
 }
@@ -146,11 +146,11 @@ func TestRefusedTransferCanBeStopped(t *testing.T) {
 	v := &visit{caller: types.Caller{Role: "owner", Operations: []string{"close-unpaid-payouts"}}}
 	for _, retrying := range []bool{true, false} {
 		p := types.Payout{Status: "SUBMITTED", ProviderError: &types.ProviderError{Retrying: retrying}}
-		if got := v.unpaidView(&p).MayClose; got != retrying {
+		if got := newUnpaidView(v, &p).MayClose; got != retrying {
 			t.Errorf("retrying is %t, and the button is offered: %t", retrying, got)
 		}
 	}
-	if !v.unpaidView(&types.Payout{Status: "UNKNOWN"}).MayClose {
+	if !newUnpaidView(v, &types.Payout{Status: "UNKNOWN"}).MayClose {
 		t.Error("a transfer without an answer cannot be stopped")
 	}
 }

@@ -51,7 +51,7 @@ type upload struct {
 	wording map[string]string // messages of the page, by those of the importer that they replace
 }
 
-func (v *visit) newUpload() upload {
+func newUpload(v *visit) upload {
 	return upload{
 		Form: v.newForm(), To: v.URL.Path + "?merchant=" + url.QueryEscape(v.merchant.ID()), MaxBytes: maxUpload,
 		Limits: v.say("upload.limits", "size", megabytes(maxUpload), "rows", maxUploadRows),
@@ -59,7 +59,7 @@ func (v *visit) newUpload() upload {
 }
 
 // hasUpload reports whether the request brings a file, or is too large to tell.
-func (v *visit) hasUpload() bool {
+func hasUpload(v *visit) bool {
 	return v.Method == http.MethodPost && (v.ContentLength > maxForm || v.action() == "preview" || v.PostFormValue("content") != "")
 }
 
@@ -138,7 +138,7 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 func (u *upload) read(v *visit, form importer.Form, content []byte, listed func()) (*importer.Table, error) {
 	o := importer.Options{
 		Name: u.Name, Encoding: v.PostFormValue(optionPrefix + "encoding"), OnlySheet: v.PostFormValue(sheetOption), Lang: v.lang, Say: u.sayOf(v, form.About),
-		MaxBytes: importer.MaxUnpacked, Context: v.Context(), CodePage: sync.OnceValues(func() (string, error) { return v.codePage() }), MaxRows: min(maxUploadRows, max(form.Most, form.Among)),
+		MaxBytes: importer.MaxUnpacked, Context: v.Context(), CodePage: sync.OnceValues(func() (string, error) { return codePage(v) }), MaxRows: min(maxUploadRows, max(form.Most, form.Among)),
 	}
 	detected, err := importer.Open(bytes.NewReader(content), form, o)
 	if err != nil {
@@ -147,7 +147,7 @@ func (u *upload) read(v *visit, form importer.Form, content []byte, listed func(
 	u.Encoding = detected.EncodingNotes()
 	u.recallMapping(v, detected)
 	u.Digest = settingsDigest(v.PostForm)
-	u.Columns, u.Options = v.columnQuestions(detected), v.optionFields(detected)
+	u.Columns, u.Options = columnQuestions(v, detected), optionFields(v, detected)
 	listed()
 	o.Mapping = mappingOf(detected, u.Columns, u.Options)
 	if err := u.checkAnswers(v, detected, o.Mapping); err != nil || o.Mapping == nil {
@@ -165,7 +165,7 @@ func (u *upload) read(v *visit, form importer.Form, content []byte, listed func(
 }
 
 // codePage is the encoding of an uploaded text that is not Unicode.
-func (v *visit) codePage() (string, error) {
+func codePage(v *visit) (string, error) {
 	if currency := v.about.Profile.Currency; currency != "" {
 		return codepage.Of(currency), nil
 	}
@@ -182,7 +182,7 @@ func (u *upload) sayOf(v *visit, about string) func(name string, pairs ...any) s
 	return func(name string, pairs ...any) string {
 		if i := slices.Index(pairs, any("field")); i%2 == 0 {
 			pairs = slices.Clone(pairs)
-			pairs[i+1] = v.fieldLabel(about, fmt.Sprint(pairs[i+1]))
+			pairs[i+1] = fieldLabel(v, about, fmt.Sprint(pairs[i+1]))
 		}
 		if i := slices.IndexFunc(prefixes, func(prefix string) bool { return hasText(prefix + name) }); i >= 0 && u.wording[name] == "" {
 			name = prefixes[i] + name
@@ -192,7 +192,7 @@ func (u *upload) sayOf(v *visit, about string) func(name string, pairs ...any) s
 }
 
 // fieldLabel is what the form calls a field of a kind of table.
-func (v *visit) fieldLabel(about, field string) string {
+func fieldLabel(v *visit, about, field string) string {
 	names := []string{"upload.field." + field}
 	isPastStatus := about == columns.Elsewhere && field == "status"
 	if about == columns.Payouts || isPastStatus {

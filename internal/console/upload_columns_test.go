@@ -24,7 +24,7 @@ func TestMappingAsksAboutTheFilesColumns(t *testing.T) {
 	known := b.upload(ordersPath, "known.csv", []byte("order_no,total,Summe\nB,1.00,2.00\n"))
 	b.pressOn(known, "preview", "column_1", unused).hasStatus(t, http.StatusUnprocessableEntity)
 	b.pressOn(b.pressOn(known, "preview", "column_1", "refunded", "column_2", "total"), "import")
-	if got := s.storedOrder("B"); got != "2.00 1.00 <nil>" {
+	if got := storedOrder(s, "B"); got != "2.00 1.00 <nil>" {
 		t.Errorf("stored %s", got)
 	}
 }

@@ -34,8 +34,8 @@ type pastRow struct {
 }
 
 func showElsewhereUpload(v *visit) (any, error) {
-	view := &elsewhereUploadView{upload: v.newUpload()}
-	if !v.hasUpload() {
+	view := &elsewhereUploadView{upload: newUpload(v)}
+	if !hasUpload(v) {
 		return view, nil
 	}
 	content, err := view.receive(v)
@@ -47,7 +47,7 @@ func showElsewhereUpload(v *visit) (any, error) {
 		table, err = importer.ReadElsewhere(v.Context(), v.merchant, in, terms)
 		return table.Sheet, err
 	})
-	view.Toggled = joinTicks(v.toggledTicks())
+	view.Toggled = joinTicks(toggledTicks(v))
 	switch {
 	case err != nil:
 		return view, view.explain(v, err)
@@ -65,9 +65,9 @@ func showElsewhereUpload(v *visit) (any, error) {
 
 // tick applies the form's checkboxes to the table.
 func (u *elsewhereUploadView) tick(v *visit, table *importer.Elsewhere) []*tableRow {
-	rows, toggled, takesRemarks := u.Sheet.rows(v), v.toggledTicks(), false
+	rows, toggled, takesRemarks := u.Sheet.rows(v), toggledTicks(v), false
 	if len(rows) > rowsShown && slices.ContainsFunc(table.Records, importer.ElsewhereRow.HasOnlyRemarks) {
-		u.Remarks = new(v.selected("remarks", v.say("elsewhere_upload.held"), []keyValue{{"", v.say("several.unticked")}, {"tick", v.say("elsewhere_upload.held.tick")}}))
+		u.Remarks = new(selected(v, "remarks", v.say("elsewhere_upload.held"), []keyValue{{"", v.say("several.unticked")}, {"tick", v.say("elsewhere_upload.held.tick")}}))
 		takesRemarks = u.Remarks.Value != ""
 	}
 	for _, r := range rows {

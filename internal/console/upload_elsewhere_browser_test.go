@@ -14,7 +14,7 @@ import (
 )
 
 // shopsWorkbook writes an invented register with a sheet for each month, and returns its path.
-func (s *clearingSite) shopsWorkbook() string {
+func shopsWorkbook(s *clearingSite) string {
 	const header = "序号,登记日期,旺旺号,订单编号,宝贝,买家实付,问题,返款金额,返款方式,财务处理,经手客服,备注"
 	book := excelize.NewFile()
 	defer book.Close()
@@ -53,7 +53,7 @@ func TestShopsOwnWorkbookInBrowser(t *testing.T) {
 	}
 	wang := newSmallPhone(newChrome(t, s.site), "wang")
 	wang.open(Root + pastPayoutsPath)
-	wang.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{s.shopsWorkbook()}))
+	wang.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{shopsWorkbook(s)}))
 	wang.press("button[value=preview]")
 	wang.run(chromedp.SetValue(chromedp.CSS("#f-column_7"), "amount"))
 	wang.press("button[value=preview]")

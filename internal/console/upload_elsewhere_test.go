@@ -18,12 +18,12 @@ func TestPastPayoutsWaitForEveryAnswer(t *testing.T) {
 	page.lacks(t, `value="import"`)
 	form := readDocument(t, page).forms[len(readDocument(t, page).forms)-1]
 	s.wang.submit(form, with(form.values(isHidden), "do", "import")).shown.lacks(t, `id="uploaded"`)
-	page = s.wang.answer(t, page, "preview", "pay=财务:已转")
+	page = answerOn(s.wang, t, page, "preview", "pay=财务:已转")
 	if tickOf(t, page, 3) != nil || hasAttribute(tickOf(t, page, 4), "checked") || !hasAttribute(tickOf(t, page, 2), "checked") {
 		t.Errorf("the ticks are wrong: %s", page.html)
 	}
-	s.wang.answer(t, page, "import", "pay=财务:没转").has(t, english("upload.changed"))
-	done := s.wang.toggle(t, page, 5, "import")
+	answerOn(s.wang, t, page, "import", "pay=财务:没转").has(t, english("upload.changed"))
+	done := toggle(s.wang, t, page, 5, "import")
 	done.has(t, `id="uploaded"`, `id="line-3"`, "作废", "order o99 was not found")
 	done.lacks(t, `id="line-2"`, `name="tick" value="`+attribute(tickOf(t, page, 4), "value"))
 	if got := s.recordsOf("o3"); len(got) != 1 || got[0].Money != apitest.CNY("8.00") || s.recordsOf("o2") != nil || s.recordsOf("o1") == nil {
@@ -51,7 +51,7 @@ func TestLongTableOfPastPayoutsShowsWhatStandsOut(t *testing.T) {
 	}
 }
 
-func (s *formSite) recordRedPacket(orderNo string) {
+func recordRedPacket(s *formSite, orderNo string) {
 	s.t.Helper()
 	s.must(s.owner().RecordPaidElsewhere(s.t.Context(), orderNo, types.PaidElsewhereRequest{Money: apitest.CNY("7.00"), External: "a", Note: "red packet"}))
 }
@@ -61,7 +61,7 @@ func TestApproverSeesWhatWasPaidElsewhere(t *testing.T) {
 	s := newFormSite(t, openShop)
 	order := fmt.Sprint("order-", len(s.payouts))
 	no, boss := s.request("150.00", "AWAITING_APPROVAL"), s.session(apitest.Owner)
-	s.recordRedPacket(order)
+	recordRedPacket(s, order)
 	page := boss.get(payoutAddress(no))
 	page.has(t, "¥7.00 · red packet")
 	page.lacks(t, english("payment.history.none"))
@@ -76,7 +76,7 @@ func TestCustomersCountIncludesRecords(t *testing.T) {
 	s := newClearingSite(t)
 	for order, customer := range map[string]string{"e1": "emma", "e2": "emma", "f1": "fay"} {
 		s.addOrderWithoutAccount(order, customer)
-		s.recordRedPacket(order)
+		recordRedPacket(s.formSite, order)
 	}
 	s.amy.get(Root+"/pay?order=e1").has(t, english("records.compensated", "n", 2, "money", "¥14.00"))
 }

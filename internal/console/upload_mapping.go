@@ -28,7 +28,7 @@ type selectField struct {
 }
 
 // selected is a list whose value is the submitted one, if it is among the choices.
-func (v *visit) selected(name, label string, choices []keyValue) selectField {
+func selected(v *visit, name, label string, choices []keyValue) selectField {
 	f := selectField{Name: name, Label: label, Value: v.PostFormValue(name), Choices: choices}
 	if !slices.ContainsFunc(choices, func(c keyValue) bool { return c.Key == f.Value }) {
 		f.Value = ""
@@ -49,14 +49,14 @@ var uploadOptions = []struct {
 	{"encoding", "", []string{"utf-8", "gb18030", "big5", "windows-1252", "windows-1250", "windows-1251", "windows-1253", "windows-1257", "shift_jis", "euc-kr"}},
 }
 
-func (v *visit) optionFields(in *importer.Table) (all []selectField) {
+func optionFields(v *visit, in *importer.Table) (all []selectField) {
 	about, automatic := in.Form.About, keyValue{"", v.say("upload.automatic")}
 	if about == columns.Payouts && len(in.Sheets) > 1 {
 		choices := []keyValue{automatic}
 		for _, name := range in.Sheets {
 			choices = append(choices, keyValue{name, name})
 		}
-		all = append(all, v.selected(sheetOption, v.say("several.sheet"), choices))
+		all = append(all, selected(v, sheetOption, v.say("several.sheet"), choices))
 	}
 	for _, o := range uploadOptions {
 		hasNoDates := o.name == "dates" && about == columns.Payouts
@@ -71,14 +71,14 @@ func (v *visit) optionFields(in *importer.Table) (all []selectField) {
 			}
 			choices = append(choices, keyValue{value, label})
 		}
-		all = append(all, v.selected(optionPrefix+o.name, v.say("upload.option."+o.name), choices))
+		all = append(all, selected(v, optionPrefix+o.name, v.say("upload.option."+o.name), choices))
 	}
 	if about != columns.Statement {
 		return all
 	}
 	return append(all,
-		v.selected(optionPrefix+"direction", v.say("upload.field.direction"), []keyValue{automatic, {"out", v.say("upload.direction.out")}, {"signed", v.say("upload.direction.signed")}}),
-		v.selected(optionPrefix+"balance", v.say("upload.field.balance"), []keyValue{automatic, {unused, v.say("upload.unused")}}))
+		selected(v, optionPrefix+"direction", v.say("upload.field.direction"), []keyValue{automatic, {"out", v.say("upload.direction.out")}, {"signed", v.say("upload.direction.signed")}}),
+		selected(v, optionPrefix+"balance", v.say("upload.field.balance"), []keyValue{automatic, {unused, v.say("upload.unused")}}))
 }
 
 // mappingOf is the detected mapping with the person's changes; nil if there are none.

@@ -21,7 +21,7 @@ var orderUploadHandler = handler{
 		if action := v.action(); action != "allow" && action != "forbid" {
 			return showOrderUpload(v)
 		}
-		err := v.setOrderUploads()
+		err := setOrderUploads(v)
 		if err == nil {
 			return v.goTo(v.address())
 		}
@@ -54,7 +54,7 @@ type orderUploadView struct {
 // Stored counts the orders that were added or replaced.
 func (o *orderUploadView) Stored() int { return o.Result.Rows - o.Result.Older }
 
-func (v *visit) setOrderUploads() error {
+func setOrderUploads(v *visit) error {
 	allow := v.action() == "allow"
 	if allow {
 		if err := v.confirm(confirmation{Action: "order_uploads"}); err != nil {
@@ -70,11 +70,11 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &orderUploadView{upload: v.newUpload(), May: v.can("put-orders"), Pay: v.open(&payPage), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads")}
+	view := &orderUploadView{upload: newUpload(v), May: v.can("put-orders"), Pay: v.open(&payPage), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads")}
 	if v.runsOwnShops() && !view.OwnerMay { // they upload as the administrator
 		view.Decides = false
 	}
-	if !v.hasUpload() {
+	if !hasUpload(v) {
 		return view, nil
 	}
 	if !view.May {
@@ -100,7 +100,7 @@ func showOrderUpload(v *visit) (_ any, err error) {
 	result, err := orders.Preview(v.Context(), v.merchant, func(int) {})
 	view.show(v, result.First)
 	view.Warnings, view.Older = result.Warnings(in), result.Older
-	view.Shop, view.OtherShop = v.merchantName(v.pinnedMerchant()), v.shopWithOrders(view.Preview)
+	view.Shop, view.OtherShop = merchantName(v, v.pinnedMerchant()), shopWithOrders(v, view.Preview)
 	return view, err
 }
 
@@ -108,20 +108,20 @@ func showOrderUpload(v *visit) (_ any, err error) {
 func (o *orderUploadView) show(v *visit, orders []types.OrderPreview) {
 	o.Preview = make([][]string, len(orders))
 	for _, f := range importer.OrderForm.Fields {
-		if !slices.ContainsFunc(orders, func(order types.OrderPreview) bool { return v.previewText(&order, f.Name) != "" }) {
+		if !slices.ContainsFunc(orders, func(order types.OrderPreview) bool { return previewText(v, &order, f.Name) != "" }) {
 			continue
 		}
 		o.Heads = append(o.Heads, v.say("upload.field."+f.Name))
 		for i := range orders {
-			o.Preview[i] = append(o.Preview[i], cmp.Or(v.previewText(&orders[i], f.Name), "–"))
+			o.Preview[i] = append(o.Preview[i], cmp.Or(previewText(v, &orders[i], f.Name), "–"))
 		}
 	}
 }
 
-func (v *visit) previewText(o *types.OrderPreview, field string) string {
+func previewText(v *visit, o *types.OrderPreview, field string) string {
 	total, _ := showMoney(o.Total) // it accepts Money
 	texts := map[string]string{
-		"order_no": o.OrderNo, "total": total, "customer": o.Customer, "payee": o.Payee, "state": v.orderState(o.State), "item": o.Item,
+		"order_no": o.OrderNo, "total": total, "customer": o.Customer, "payee": o.Payee, "state": orderState(v, o.State), "item": o.Item,
 		"placed_at": cmp.Or(v.at(o.PlacedAt), &moment{}).Text, "completed_at": cmp.Or(v.at(o.CompletedAt), &moment{}).Text,
 		"other_numbers": strings.Join(domain.Each(o.OtherNumbers), " "), "tracking_numbers": strings.Join(domain.Each(o.TrackingNumbers), " "),
 	}
@@ -144,7 +144,7 @@ func (o *orderUploadView) store(v *visit, in *importer.Table, orders *importer.O
 	result, err := orders.Store(v.Context(), v.merchant, func(stored int) {
 		if stream == nil {
 			o.Started = true
-			stream = v.startStream(o)
+			stream = startStream(v, o)
 		}
 		stream.progress(stored, o.Count)
 	})

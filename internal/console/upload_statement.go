@@ -55,7 +55,7 @@ type fileTotal struct {
 }
 
 // fileTotals leaves out fees of zero: a bank's file has its fees among the debits, without marking them.
-func (v *visit) fileTotals(t types.StatementTotals) (all []fileTotal) {
+func fileTotals(v *visit, t types.StatementTotals) (all []fileTotal) {
 	for _, total := range [][2]string{{"debits", t.Debits}, {"credits", t.Credits}, {"fees", t.Fees}, {"balance", t.ClosingBalance}} {
 		name, sum := total[0], types.Sum{Amount: total[1], Currency: cmp.Or(t.Currency, v.about.Profile.Currency)}
 		if sum.Amount != "" && (name != "fees" || minorOf(sum) != 0) {
@@ -72,19 +72,19 @@ type statementLine struct {
 
 func showStatementUpload(v *visit) (_ any, err error) {
 	if v.Method == http.MethodGet && v.URL.Query().Get("download") == types.SandboxRail {
-		return v.sendSandboxStatement()
+		return sendSandboxStatement(v)
 	}
 	books, err := v.merchant.Reconciliation(v.Context())
 	if err != nil {
 		return nil, err
 	}
-	view := &statementUploadView{upload: v.newUpload(), From: v.PostFormValue("from"), Last: v.PostFormValue("to"), Choice: v.caller.Merchant == ""}
+	view := &statementUploadView{upload: newUpload(v), From: v.PostFormValue("from"), Last: v.PostFormValue("to"), Choice: v.caller.Merchant == ""}
 	view.Only = !view.Choice || v.PostFormValue("only") != ""
 	view.Choice = view.Choice && !v.oneShop()
 	view.Account, view.AsIs = v.PostFormValue(optionPrefix+"account"), v.PostFormValue(optionPrefix+"as_is") != ""
 	b := view.statement(v, books.Rails)
-	view.NoPayments = view.Sandbox && v.sandboxPaidNothing()
-	if !v.hasUpload() {
+	view.NoPayments = view.Sandbox && sandboxPaidNothing(v)
+	if !hasUpload(v) {
 		return view, nil
 	}
 	b.File, err = view.open(v, statementfile.Form)
@@ -110,7 +110,7 @@ func (s *statementUploadView) statement(v *visit, rails []types.StatementRail) *
 			b.Rail = r.Rail
 		}
 	}
-	s.Rail = v.selected("rail", explain.Header(v.lang, "", "rail"), choices)
+	s.Rail = selected(v, "rail", explain.Header(v.lang, "", "rail"), choices)
 	return b
 }
 
@@ -167,7 +167,7 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 	}
 	s.Ready, s.Notes, s.FileRows, s.HasLines = true, b.Remarks(), b.File.Rows, len(results) > 0
 	for _, t := range b.Totals() {
-		s.Totals = append(s.Totals, v.fileTotals(t)...)
+		s.Totals = append(s.Totals, fileTotals(v, t)...)
 	}
 	if b.OnlyTrades() {
 		s.Notes = append(s.Notes, v.say("bill.trades"))
@@ -175,7 +175,7 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 	s.Imported, s.Summary = !dry, statementfile.Summarize(results)
 	if s.Imported {
 		s.rememberMapping(v, url.Values{})
-		s.Open = v.countOpen()
+		s.Open = countOpen(v)
 	}
 	for _, r := range results {
 		switch {
@@ -192,12 +192,12 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 
 // countOpen is the count on the Finance page, or nil if it cannot be read.
 // The import has succeeded all the same, and Finance reports the cause.
-func (v *visit) countOpen() *int {
+func countOpen(v *visit) *int {
 	books, err := v.merchant.Reconciliation(v.Context())
 	if err != nil {
 		return nil
 	}
-	closing, err := v.shownClosing(books)
+	closing, err := shownClosing(v, books)
 	if err != nil || closing.Bank == nil {
 		return nil
 	}
@@ -206,14 +206,14 @@ func (v *visit) countOpen() *int {
 
 // sandboxPaidNothing asks the list of payouts, because the statement reads all of the merchant's events.
 // In doubt it is false: the download reports an empty statement too.
-func (v *visit) sandboxPaidNothing() bool {
+func sandboxPaidNothing(v *visit) bool {
 	mayBePaid := []string{string(domain.Submitted), string(domain.Unknown), string(domain.Paid), string(domain.Returned)}
 	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{Rail: types.SandboxRail, Statuses: mayBePaid}, client.Page{Limit: 1})
 	return err == nil && len(page.Payouts) == 0
 }
 
 // sendSandboxStatement sends a file that this page accepts.
-func (v *visit) sendSandboxStatement() (any, error) {
+func sendSandboxStatement(v *visit) (any, error) {
 	statement, err := v.merchant.SandboxStatement(v.Context())
 	if err != nil {
 		return nil, err

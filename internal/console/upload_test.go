@@ -66,7 +66,7 @@ func wordsAt(t *testing.T, page shown, id string) string {
 	return strings.Join(strings.Fields(textOf(n)), " ")
 }
 
-func (s *site) storedOrder(no string) string {
+func storedOrder(s *site, no string) string {
 	o, err := s.As(apitest.Owner).Merchant("m1").Order(s.t.Context(), no)
 	if client.IsNotFound(err) {
 		return "none"
@@ -90,11 +90,11 @@ func TestUploadOrders(t *testing.T) {
 	}
 	const want = "128.00 28.00 2026-11-01 01:30:12 +0000 UTC" // refunds added back, in Taobao's time zone
 	preview := b.upload(ordersPath, "export.csv", taobao)
-	if got := wordsAt(t, preview, "preview"); !strings.Contains(got, "T1 ¥128.00 晴天小铺") || s.storedOrder("T1") != "none" {
-		t.Errorf("the preview shows %q and stored %s", got, s.storedOrder("T1"))
+	if got := wordsAt(t, preview, "preview"); !strings.Contains(got, "T1 ¥128.00 晴天小铺") || storedOrder(s, "T1") != "none" {
+		t.Errorf("the preview shows %q and stored %s", got, storedOrder(s, "T1"))
 	}
 	wordsAt(t, b.pressOn(preview, "import"), "uploaded")
-	if got := s.storedOrder("T1"); got != want {
+	if got := storedOrder(s, "T1"); got != want {
 		t.Errorf("stored %s, want %s", got, want)
 	}
 	raised := b.upload(ordersPath, "own.csv", []byte("order_no,total\nT1,200.00\n"))
@@ -103,11 +103,11 @@ func TestUploadOrders(t *testing.T) {
 	}
 	// Another column for the total is taken as it is, and needs a new preview.
 	changed := b.pressOn(b.upload(ordersPath, "export.csv", bytes.Replace(taobao, []byte("T1"), []byte("T2"), 1)), "import", "column_2", "total", "column_3", unused)
-	if got := s.storedOrder("T2"); got != "none" {
+	if got := storedOrder(s, "T2"); got != "none" {
 		t.Errorf("stored %s without a preview", got)
 	}
 	b.pressOn(changed, "import")
-	if got := s.storedOrder("T2"); got != want {
+	if got := storedOrder(s, "T2"); got != want {
 		t.Errorf("stored %s, want %s", got, want)
 	}
 
@@ -117,7 +117,7 @@ func TestUploadOrders(t *testing.T) {
 		t.Errorf("unknown columns give %d, a repeated order %d", unknown.status, twice.status)
 	}
 	b.pressOn(b.pressOn(twice, "preview", "option_rows", "add"), "import")
-	if got := s.storedOrder("A"); got != "3.50 0.00 <nil>" {
+	if got := storedOrder(s, "A"); got != "3.50 0.00 <nil>" {
 		t.Errorf("stored %s", got)
 	}
 
@@ -162,8 +162,8 @@ func TestUploadLimitsAndPermission(t *testing.T) {
 	allowed := platform.confirmed(platform.pressOn(platform.get(Root+ordersPath+"?merchant=m1"), "allow"))
 	preview := owner.upload(ordersPath, "o.csv", file)
 	forbidden := platform.pressOn(allowed, "forbid")
-	if got := owner.pressOn(preview, "import"); got.status == http.StatusOK || s.storedOrder("U1") != "none" {
-		t.Errorf("after the permission was withdrawn: %d, stored %s", got.status, s.storedOrder("U1"))
+	if got := owner.pressOn(preview, "import"); got.status == http.StatusOK || storedOrder(s, "U1") != "none" {
+		t.Errorf("after the permission was withdrawn: %d, stored %s", got.status, storedOrder(s, "U1"))
 	}
 	platform.confirmed(platform.pressOn(forbidden, "allow"))
 	wordsAt(t, owner.pressOn(preview, "import"), "uploaded")
@@ -196,7 +196,7 @@ func TestUploadProgress(t *testing.T) {
 	b := s.as(apitest.Platform)
 	preview := b.upload(ordersPath, "many.csv", file)
 	b.pressOn(preview, "import").has(t, `<progress value="2000" max="2001">`, english("order_upload.partial", "n", 2000), "</html>")
-	if got := wordsAt(t, b.pressOn(preview, "import"), "uploaded"); !strings.Contains(got, "2001") || s.storedOrder("N2000") == "none" {
+	if got := wordsAt(t, b.pressOn(preview, "import"), "uploaded"); !strings.Contains(got, "2001") || storedOrder(s, "N2000") == "none" {
 		t.Errorf("the second try shows %q", got)
 	}
 }
@@ -229,7 +229,7 @@ func TestPreviewJoinsTheRowsOfAnOrder(t *testing.T) {
 		t.Errorf("the preview shows %q", got)
 	}
 	page.has(t, english("orders.no_date", "n", 2))
-	if b.pressOn(page, "import"); s.storedOrder("A") != "100.00 40.00 <nil>" {
-		t.Errorf("stored %s", s.storedOrder("A"))
+	if b.pressOn(page, "import"); storedOrder(s, "A") != "100.00 40.00 <nil>" {
+		t.Errorf("stored %s", storedOrder(s, "A"))
 	}
 }

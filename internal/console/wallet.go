@@ -15,7 +15,7 @@ var walletHandler = handler{
 	of: &walletPage, actions: []string{"credit", "debit", "reverse", "owe", "clear"},
 	get: showWallet,
 	post: func(v *visit) (any, error) {
-		err := v.bookMoney()
+		err := bookMoney(v)
 		if err == nil {
 			return v.goTo(Root + "/wallet")
 		}
@@ -94,17 +94,17 @@ func showWallet(v *visit) (any, error) {
 	if err != nil {
 		return view, err
 	}
-	view.Pager, view.Refused = v.newPager(page.Next), v.countRefused()
+	view.Pager, view.Refused = v.newPager(page.Next), countRefused(v)
 	// Holds and releases move no money in or out, so they have no sum.
-	view.Head = v.totalsHead(page.Totals, []sumOf{{"wallet.kind.in", entryKinds[1].kinds}, {"wallet.kind.out", entryKinds[2].kinds}})
-	view.Head.Export = v.exportForm("wallet", hidden{"month", view.Month}, hidden{"kind", strings.Join(filter.Kinds, " ")})
-	payouts := v.payoutsOfEntries(page.Entries)
+	view.Head = totalsHead(v, page.Totals, []sumOf{{"wallet.kind.in", entryKinds[1].kinds}, {"wallet.kind.out", entryKinds[2].kinds}})
+	view.Head.Export = newExportForm(v, "wallet", hidden{"month", view.Month}, hidden{"kind", strings.Join(filter.Kinds, " ")})
+	payouts := payoutsOfEntries(v, page.Entries)
 	for _, e := range page.Entries {
 		balance := minorOf(types.Sum(e.Available)) + minorOf(types.Sum(e.Held))
 		if e.Owed != nil {
 			balance -= minorOf(types.Sum(*e.Owed))
 		}
-		row := entryRow{Entry: e, Payout: payouts[e.PayoutNo], At: v.at(e.EffectiveAt).on(e.Day), Balance: sumIn(balance, e.Money.Currency)}
+		row := entryRow{Entry: e, Payout: payouts[e.PayoutNo], At: on(v.at(e.EffectiveAt), e.Day), Balance: sumIn(balance, e.Money.Currency)}
 		switch e.Kind {
 		case "credit", "return", "release":
 			row.In = true
@@ -120,7 +120,7 @@ func showWallet(v *visit) (any, error) {
 }
 
 // payoutsOfEntries reads the payouts of a page of entries in one call, by number.
-func (v *visit) payoutsOfEntries(entries []types.Entry) map[string]*types.Payout {
+func payoutsOfEntries(v *visit, entries []types.Entry) map[string]*types.Payout {
 	var filter client.PayoutFilter
 	for _, e := range entries {
 		if e.PayoutNo != "" {
@@ -139,7 +139,7 @@ func (v *visit) payoutsOfEntries(entries []types.Entry) map[string]*types.Payout
 }
 
 // bookMoney books what a platform says of money that came, went or is owed.
-func (v *visit) bookMoney() error {
+func bookMoney(v *visit) error {
 	m, ctx, key, reference := v.merchant, v.Context(), v.key(""), strings.TrimSpace(v.PostFormValue("reference"))
 	c := confirmation{Action: v.action(), Facts: []keyValue{v.entered("wallet.reference", "reference")}, Danger: v.action() != "credit" && v.action() != "clear"}
 	if v.action() == "clear" {
@@ -151,15 +151,15 @@ func (v *visit) bookMoney() error {
 		if err == nil && !slices.ContainsFunc(answer.Value.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.ArrearsCleared{}) }) {
 			return v.wrong("wallet.clear.none")
 		}
-		return v.booked(answer, err)
+		return checkBooked(v, answer, err)
 	}
-	amount, err := v.money(v.PostFormValue("amount"))
+	amount, err := money(v, v.PostFormValue("amount"))
 	if err != nil {
 		return err
 	}
 	c.Amount = &amount
 	if v.action() == "debit" && amount == v.about.Available {
-		c.Warning = v.leavingWarning()
+		c.Warning = leavingWarning(v)
 	}
 	if err := v.confirm(c); err != nil {
 		return err
@@ -178,5 +178,5 @@ func (v *visit) bookMoney() error {
 	default:
 		err = v.wrong("problem.action")
 	}
-	return v.booked(answer, err)
+	return checkBooked(v, answer, err)
 }

@@ -21,15 +21,15 @@ type warnings struct {
 	Order     string // "" unless the person can read its changes
 }
 
-// warnings is nil if there are none, or if the person may not replay the payout.
-func (v *visit) warnings(p *types.Payout) *warnings {
+// newWarnings is nil if there are none, or if the person may not replay the payout.
+func newWarnings(v *visit, p *types.Payout) *warnings {
 	if !v.can("replay-payout") {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(v.Context(), v.c.warningsTimeout)
 	defer cancel()
 	w := &warnings{Payout: p.PayoutNo}
-	view, err := v.replayWithin(ctx, p.PayoutNo)
+	view, err := replayWithin(v, ctx, p.PayoutNo)
 	if err == nil {
 		usual := p.Payee != "" && p.PayeeOrigin == "" // see unusualOrigin
 		w.Facts = slices.DeleteFunc(view.Warnings, func(f narrative.Fact) bool { return usual && f.Name == v.say("replay.source") })

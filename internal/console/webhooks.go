@@ -18,9 +18,9 @@ var webhooksHandler = handler{
 	of: &webhooksPage, actions: []string{"add"},
 	get: func(v *visit) (any, error) { return showWebhooks(v, nil) },
 	post: func(v *visit) (any, error) {
-		added, err := v.merchant.AddWebhook(v.Context(), v.webhookTyped())
+		added, err := v.merchant.AddWebhook(v.Context(), webhookTyped(v))
 		view, failed := showWebhooks(v, &added) // no redirect: only this response has the secret
-		return view, cmp.Or(v.webhookError(err), failed)
+		return view, cmp.Or(webhookError(v, err), failed)
 	},
 }
 
@@ -30,12 +30,12 @@ var webhookHandler = handler{
 	get: func(v *visit) (any, error) { return showWebhook(v, &webhookView{}) },
 	post: func(v *visit) (any, error) {
 		result := &webhookView{}
-		to, err := v.actOnWebhook(v.PathValue("webhook"), result)
+		to, err := actOnWebhook(v, v.PathValue("webhook"), result)
 		if err == nil && to != "" {
 			return v.goTo(to)
 		}
 		view, failed := showWebhook(v, result)
-		return view, cmp.Or(v.webhookError(err), failed)
+		return view, cmp.Or(webhookError(v, err), failed)
 	},
 }
 
@@ -87,12 +87,12 @@ type deliveryRow struct {
 	Time *moment
 }
 
-func (v *visit) webhookRow(w types.Webhook) webhookRow {
+func newWebhookRow(v *visit, w types.Webhook) webhookRow {
 	return webhookRow{Webhook: w, Href: webhooksPath + "/" + escape(w.ID), Tone: webhookTones[w.State], Created: v.at(&w.CreatedAt), Retry: v.at(w.RetryAt)}
 }
 
 // eventChoices also lists selected types that are not common, so that saving the form keeps them.
-func (v *visit) eventChoices(selected []string) (choices []eventChoice) {
+func eventChoices(v *visit, selected []string) (choices []eventChoice) {
 	for _, name := range commonEvents {
 		choices = append(choices, eventChoice{name, v.say("webhooks.event." + name), slices.Contains(selected, name)})
 	}
@@ -104,12 +104,12 @@ func (v *visit) eventChoices(selected []string) (choices []eventChoice) {
 	return choices
 }
 
-func (v *visit) webhookTyped() types.WebhookPut {
+func webhookTyped(v *visit) types.WebhookPut {
 	return types.WebhookPut{Address: strings.TrimSpace(v.PostFormValue("address")), Types: v.PostForm["types"]}
 }
 
 // webhookError shows an address that the API rejects beside its field.
-func (v *visit) webhookError(err error) error {
+func webhookError(v *visit, err error) error {
 	p, ok := errors.AsType[*types.Problem](err)
 	switch {
 	case ok && p.Code == "WEBHOOK_EXISTS":
@@ -127,12 +127,12 @@ func showWebhooks(v *visit, added *types.Webhook) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view := &webhooksView{Form: v.newForm(), Events: v.eventChoices(nil), Manages: v.can("add-webhook")}
+	view := &webhooksView{Form: v.newForm(), Events: eventChoices(v, nil), Manages: v.can("add-webhook")}
 	if added != nil && added.Secret != "" {
 		view.Added = added
 	}
 	for _, w := range all.Webhooks {
-		view.Webhooks = append(view.Webhooks, v.webhookRow(w))
+		view.Webhooks = append(view.Webhooks, newWebhookRow(v, w))
 	}
 	return view, nil
 }
@@ -146,7 +146,7 @@ func showWebhook(v *visit, view *webhookView) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	view.webhookRow, view.Form, view.Events, view.Manages = v.webhookRow(w), v.newForm(), v.eventChoices(w.Types), v.can("change-webhook")
+	view.webhookRow, view.Form, view.Events, view.Manages = newWebhookRow(v, w), v.newForm(), eventChoices(v, w.Types), v.can("change-webhook")
 	for _, d := range recent.Deliveries {
 		row := deliveryRow{d, v.at(&d.At)}
 		view.Deliveries = append(view.Deliveries, row)
@@ -157,12 +157,12 @@ func showWebhook(v *visit, view *webhookView) (any, error) {
 	return view, nil
 }
 
-func (v *visit) changeWebhook(id string) error {
+func changeWebhook(v *visit, id string) error {
 	e, err := v.edit()
 	if err != nil {
 		return err
 	}
-	put := e.form.webhookTyped()
+	put := webhookTyped(e.form)
 	meansAll := len(put.Types) == 0 || len(e.current["types"]) == 0 // so ticks cannot be merged one by one
 	if meansAll && e.overtaken("types") {
 		return errStaleForm()
@@ -172,7 +172,7 @@ func (v *visit) changeWebhook(id string) error {
 }
 
 // actOnWebhook returns the address to go on to, or "" if it has put a result into the view.
-func (v *visit) actOnWebhook(id string, result *webhookView) (to string, err error) {
+func actOnWebhook(v *visit, id string, result *webhookView) (to string, err error) {
 	m, ctx := v.merchant, v.Context()
 	switch v.action() {
 	case "test":
@@ -185,7 +185,7 @@ func (v *visit) actOnWebhook(id string, result *webhookView) (to string, err err
 		_, err := m.ReplayWebhook(ctx, id, types.WebhookReplay{})
 		return v.URL.Path, err
 	case "change":
-		return v.URL.Path, v.changeWebhook(id)
+		return v.URL.Path, changeWebhook(v, id)
 	}
 	w, err := m.Webhook(ctx, id)
 	if client.IsNotFound(err) && v.action() == "remove" { // a repetition
