@@ -6,23 +6,23 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-const accessPath = "/access"
+const AccessPath = "/access" // The paths of pages.
 
 // accessHandler shows auditors who can act in which role and pay how much, and who changed that.
-var accessHandler = handler{of: &accessPage, get: showAccess}
+var accessHandler = Handler{Of: &AccessPage, Get: showAccess}
 
 type accessView struct {
-	Tabs    []choice
+	Tabs    []Choice
 	Changes []accessRow
 	Members []memberRow
 	Tokens  []tokenRow
-	Pager   *pager
+	Pager   *Pager
 	Names   map[string]string // of the current logins, by person ID
 }
 
 type accessRow struct {
 	types.AccessChange
-	When  *moment
+	When  *Moment
 	Given domain.Credential
 }
 
@@ -35,20 +35,20 @@ func (r accessRow) ByLink() bool {
 	return false
 }
 
-func showAccess(v *visit) (any, error) {
+func showAccess(v *Visit) (any, error) {
 	show := v.URL.Query().Get("show")
-	tab := func(name, title string) choice {
-		return choice{Name: v.say(title), Href: Root + accessPath + "?show=" + name, Here: show == name}
+	tab := func(name, title string) Choice {
+		return Choice{Name: v.Say(title), Href: Root + AccessPath + "?show=" + name, Here: show == name}
 	}
 	if show != "authority" && show != "logins" && show != "tokens" {
 		show = "changes"
 	}
-	view := &accessView{Tabs: []choice{tab("changes", "access.changes"), tab("authority", "access.authority"), tab("logins", "access.logins")}, Names: map[string]string{}}
-	listMembers, listChanges := v.api.Members, v.api.AccessChanges
-	if m := v.caller.Merchant; m != "" {
-		listMembers, listChanges = v.api.Merchant(m).Members, v.api.Merchant(m).AccessChanges
+	view := &accessView{Tabs: []Choice{tab("changes", "access.changes"), tab("authority", "access.authority"), tab("logins", "access.logins")}, Names: map[string]string{}}
+	listMembers, listChanges := v.API.Members, v.API.AccessChanges
+	if m := v.Caller.Merchant; m != "" {
+		listMembers, listChanges = v.API.Merchant(m).Members, v.API.Merchant(m).AccessChanges
 	}
-	if v.can("list-tokens") {
+	if v.Can("list-tokens") {
 		view.Tabs = append(view.Tabs, tab("tokens", "tokens.title"))
 	}
 	list, err := listMembers(v.Context())
@@ -62,7 +62,7 @@ func showAccess(v *visit) (any, error) {
 	}
 	switch show {
 	case "logins":
-		list.Members, view.Pager = pageOf(v, list.Members)
+		list.Members, view.Pager = PageOf(v, list.Members)
 		for _, m := range list.Members {
 			view.Members = append(view.Members, newMemberRow(v, m))
 		}
@@ -75,14 +75,14 @@ func showAccess(v *visit) (any, error) {
 	if show == "authority" {
 		opts = append(opts, client.OfAuthority())
 	}
-	page, err := listChanges(v.Context(), client.Page{Cursor: v.URL.Query().Get(cursorParameter), Limit: credentialsShown}, opts...)
+	page, err := listChanges(v.Context(), client.Page{Cursor: v.URL.Query().Get(CursorParameter), Limit: CredentialsShown}, opts...)
 	if err != nil {
 		return nil, err
 	}
-	view.Pager = v.newPager(page.Next)
+	view.Pager = v.NewPager(page.Next)
 	for _, c := range page.Changes {
 		given, _ := domain.ParseCredential(c.Credential)
-		view.Changes = append(view.Changes, accessRow{c, v.at(&c.At), given})
+		view.Changes = append(view.Changes, accessRow{c, v.At(&c.At), given})
 	}
 	return view, nil
 }

@@ -8,51 +8,51 @@ import (
 )
 
 // accountHandler shows who is logged in, and manages their password, authenticator app and sessions.
-var accountHandler = handler{
-	of: &accountPage, actions: []string{"password", "enrol", "confirm", "end"},
-	get:  showAccount,
-	post: func(v *visit) (any, error) { return orShow(v, showAccount)(actOnAccount(v)) },
+var accountHandler = Handler{
+	Of: &AccountPage, Actions: []string{"password", "enrol", "confirm", "end"},
+	Get:  showAccount,
+	Post: func(v *Visit) (any, error) { return OrShow(v, showAccount)(actOnAccount(v)) },
 }
 
 type accountView struct {
-	Form     *form
+	Form     *Form
 	Caller   types.Caller
 	Shop     string
 	Switches bool
-	Until    *moment
+	Until    *Moment
 	Factor   *types.SecondFactor // of an owner
 	Sessions []sessionRow
 }
 
 type sessionRow struct {
 	types.Session
-	Started *moment
+	Started *Moment
 }
 
-func showAccount(v *visit) (any, error) {
-	view := &accountView{Form: v.newForm(), Caller: v.caller, Shop: v.shopName(), Switches: v.hasOtherRoles(), Until: v.at(v.caller.ExpiresAt)}
-	if v.can("get-second-factor") {
-		factor, err := v.merchant.SecondFactor(v.Context())
+func showAccount(v *Visit) (any, error) {
+	view := &accountView{Form: v.NewForm(), Caller: v.Caller, Shop: v.ShopName(), Switches: v.HasOtherRoles(), Until: v.At(v.Caller.ExpiresAt)}
+	if v.Can("get-second-factor") {
+		factor, err := v.Merchant.SecondFactor(v.Context())
 		if err != nil {
 			return nil, err
 		}
 		view.Factor = &factor
 	}
-	if v.caller.Session == "" {
+	if v.Caller.Session == "" {
 		return view, nil
 	}
-	list, err := v.api.Sessions(v.Context())
+	list, err := v.API.Sessions(v.Context())
 	if err != nil {
 		return nil, err
 	}
 	for _, s := range list.Sessions {
-		view.Sessions = append(view.Sessions, sessionRow{s, v.at(&s.StartedAt)})
+		view.Sessions = append(view.Sessions, sessionRow{s, v.At(&s.StartedAt)})
 	}
 	return view, nil
 }
 
-// orShow passes on the result of an action. After an error it shows the page again, with the error.
-func orShow(v *visit, show func(*visit) (any, error)) func(any, error) (any, error) {
+// OrShow passes on the result of an action. After an error it shows the page again, with the error.
+func OrShow(v *Visit, show func(*Visit) (any, error)) func(any, error) (any, error) {
 	return func(result any, err error) (any, error) {
 		if err == nil {
 			return result, nil
@@ -65,50 +65,50 @@ func orShow(v *visit, show func(*visit) (any, error)) func(any, error) (any, err
 	}
 }
 
-func actOnAccount(v *visit) (any, error) {
+func actOnAccount(v *Visit) (any, error) {
 	var err error
-	switch ctx := v.Context(); v.action() {
+	switch ctx := v.Context(); v.Action() {
 	case "password":
 		if err = checkNewPassword(v.PostFormValue("new_password")); err == nil {
-			err = v.api.ChangePassword(ctx, types.PasswordChange{Password: v.PostFormValue("password"), NewPassword: v.PostFormValue("new_password")})
+			err = v.API.ChangePassword(ctx, types.PasswordChange{Password: v.PostFormValue("password"), NewPassword: v.PostFormValue("new_password")})
 		}
-		err = passwordError(v, "password", err)
+		err = PasswordError(v, "password", err)
 	case "end":
-		if err = v.api.EndSession(ctx, v.PostFormValue("session")); problemCode(err) == "NOT_FOUND" { // it has ended already
+		if err = v.API.EndSession(ctx, v.PostFormValue("session")); ProblemCode(err) == "NOT_FOUND" { // it has ended already
 			err = nil
 		}
 	case "enrol":
-		enrol := types.SecondFactorEnrol{Current: v.PostFormValue(factorField)}
-		if v.caller.Session != "" {
-			enrol.Verification = &types.Verification{Password: v.PostFormValue(ownerPasswordField)}
+		enrol := types.SecondFactorEnrol{Current: v.PostFormValue(FactorField)}
+		if v.Caller.Session != "" {
+			enrol.Verification = &types.Verification{Password: v.PostFormValue(OwnerPasswordField)}
 		}
-		enrolment, err := v.merchant.EnrolSecondFactor(ctx, enrol)
+		enrolment, err := v.Merchant.EnrolSecondFactor(ctx, enrol)
 		if err != nil {
-			return nil, passwordError(v, ownerPasswordField, err)
+			return nil, PasswordError(v, OwnerPasswordField, err)
 		}
 		return showEnrolment(v, enrolment.Secret, enrolment.URI, nil)
 	case "confirm":
-		_, err = v.merchant.ConfirmSecondFactor(ctx, v.PostFormValue(factorField))
-		if err != nil && !v.elsewhere(err) && problemCode(err) != "TOTP_MISSING" {
+		_, err = v.Merchant.ConfirmSecondFactor(ctx, v.PostFormValue(FactorField))
+		if err != nil && !v.Elsewhere(err) && ProblemCode(err) != "TOTP_MISSING" {
 			return showEnrolment(v, v.PostFormValue("secret"), v.PostFormValue("uri"), err)
 		}
 	}
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(Root + "/account")
+	return v.GoTo(Root + "/account")
 }
 
-// ownerPasswordField verifies the owner before a change to a second factor: app or phone.
-const ownerPasswordField = "owner_password"
+// OwnerPasswordField verifies the owner before a change to a second factor: app or phone.
+const OwnerPasswordField = "owner_password"
 
-// passwordError moves the API's errors about passwords beside their fields.
-func passwordError(v *visit, field string, err error) error {
-	switch problemCode(err) {
+// PasswordError moves the API's errors about passwords beside their fields.
+func PasswordError(v *Visit, field string, err error) error {
+	switch ProblemCode(err) {
 	case "PASSWORD_WRONG":
-		return v.wrongField(field, "password.wrong")
+		return v.WrongField(field, "password.wrong")
 	case "PASSWORD_WEAK":
-		return v.wrongField("new_password", "password.weak")
+		return v.WrongField("new_password", "password.weak")
 	}
 	return err
 }
@@ -116,16 +116,16 @@ func passwordError(v *visit, field string, err error) error {
 // enrolView has the new secret. The API returns it only once, so the form carries it in case the
 // first code is wrong.
 type enrolView struct {
-	Form        *form
+	Form        *Form
 	Secret, URI string
 	QR          template.URL
 }
 
-func showEnrolment(v *visit, secret, uri string, problem error) (any, error) {
+func showEnrolment(v *Visit, secret, uri string, problem error) (any, error) {
 	image, err := qr.DataURL(uri)
 	if err != nil {
-		return nil, v.wrong("problem.action")
+		return nil, v.Wrong("problem.action")
 	}
-	v.show(statusOf(problem), "enrol", &enrolView{v.newForm(), secret, uri, image}, problem)
-	return answered{}, nil
+	v.Show(StatusOf(problem), "enrol", &enrolView{v.NewForm(), secret, uri, image}, problem)
+	return Answered{}, nil
 }

@@ -15,8 +15,8 @@ import (
 // actionRow says why an action does the same in the console as at the other entrances. An action with neither
 // field is one writing call at most, which watchWrites checks in every test of this package.
 type actionRow struct {
-	page, actions string // actions are separated by spaces
-	playedBy      string // a row of the acceptance test TestEveryDefaultAtEveryEntrance
+	Page, Actions string // actions are separated by spaces
+	PlayedBy      string // a row of the acceptance test TestEveryDefaultAtEveryEntrance
 	independent   string // why its calls are steps that the other entrances offer as well
 }
 
@@ -25,82 +25,84 @@ const (
 	inChunks     = "one call for each chunk of a file, by the importer that the CLI uses too"
 )
 
-var actionRows = []actionRow{
-	{page: "account", actions: "password enrol confirm end"},
-	{page: "agent", actions: "grant quota enable disable delete_quota phone remove invite limits"},
-	{page: "batch", actions: "confirm resend"},
-	{page: "batch", actions: "cancel", independent: eachSelected},
-	{page: "case", actions: "reply attach receipt close_rest"},
-	{page: "case", actions: "rest_elsewhere", independent: "records a payment elsewhere if an amount was entered, and closes the rest with the order's records; the record stands without that"},
-	{page: "case", actions: "uphold dismiss", independent: "resolves the case, and approves the waiting resend that it showed; without the approval, that keeps waiting"},
-	{page: "case", actions: "stranger", independent: "adds the complaint wrong_payee to the open case, and then does what uphold does"},
-	{page: "connect", actions: "save remove"},
-	{page: "connect", actions: "recovery_key", playedBy: "a backup asks for its recovery key"},
-	{page: "connections", actions: "confirm_sms"},
-	{page: "elsewhere_upload", actions: "preview"},
-	{page: "elsewhere_upload", actions: "import undo", independent: inChunks},
-	{page: "exports", actions: anyAction},
-	{page: "finance", actions: "break settle adjust reverse_entry pair accept assign explain book undo withdraw"},
-	{page: "finance", actions: "close", independent: "one call for each merchant, if all are chosen"},
-	{page: "findings", actions: "raise finding"},
-	{page: "golive", actions: "go_live"},
-	{page: "health", actions: "test_rails test_sms confirm_sms check_funds void_tests"},
-	{page: "marks", actions: "mark unmark"},
-	{page: "merchant", actions: "invite profile suspend reinstate owner own"},
-	{page: "merchant", actions: "change_owner", playedBy: "a new owner ends the shop's keys"},
-	{page: "notifications", actions: "test"},
-	{page: "order_edit", actions: "save"},
-	{page: "order_upload", actions: "preview allow forbid"},
-	{page: "order_upload", actions: "import", independent: inChunks},
-	{page: "paid_elsewhere", actions: "record withdraw"},
-	{page: "pay", actions: "check not_received"},
-	{page: "pay", actions: "ask", playedBy: "paying again keeps the case", independent: "attaches each photo to the payout, which stands without them"},
-	{page: "people", actions: "invite renew reset remove"},
-	{page: "platform", actions: "register", playedBy: "an omitted policy is standard"},
-	{page: "policies", actions: "check publish"},
-	{page: "policy", actions: "limits reasons payee eligibility check publish"},
-	{page: "privacy", actions: "find export erase"},
-	{page: "proof", actions: "download reveal reveal_file"},
-	{page: "record", actions: "confirm resend approve reject show revoke reissue dispute attach receipt paid failed returned reveal close_unpaid"},
-	{page: "record", actions: "not_returned arrived paid_back not_received wrong_payee informed"},
-	{page: "record", actions: "cancel", independent: "one call for each payout that shares the code"},
-	{page: "roles", actions: "switch"},
-	{page: "service", actions: "open suspend resume close"},
-	{page: "setup", actions: "start", playedBy: "a shop opens with a cover"},
-	{page: "several", actions: "judge ask"},
-	{page: "statement_upload", actions: "preview"},
-	{page: "statement_upload", actions: "import", independent: inChunks},
-	{page: "team", actions: "exempt cover phone invite remove add_automated stop_agent"},
-	{page: "team", actions: "add", playedBy: "a new agent pays within the suggested quota"},
-	{page: "todo", actions: "finding approve reject cancel take_over"},
-	{page: "todo", actions: "review approve_batch reject_batch close_unpaid", independent: eachSelected},
-	{page: "tokens", actions: "issue revoke"},
-	{page: "wallet", actions: "credit debit reverse owe clear"},
-	{page: "webhook", actions: "test resume replay change rotate remove"},
-	{page: "webhooks", actions: "add"},
+// ActionRows has a row for each action of each page.
+var ActionRows = []actionRow{
+	{Page: "account", Actions: "password enrol confirm end"},
+	{Page: "agent", Actions: "grant quota enable disable delete_quota phone remove invite limits"},
+	{Page: "batch", Actions: "confirm resend"},
+	{Page: "batch", Actions: "cancel", independent: eachSelected},
+	{Page: "case", Actions: "reply attach receipt close_rest"},
+	{Page: "case", Actions: "rest_elsewhere", independent: "records a payment elsewhere if an amount was entered, and closes the rest with the order's records; the record stands without that"},
+	{Page: "case", Actions: "uphold dismiss", independent: "resolves the case, and approves the waiting resend that it showed; without the approval, that keeps waiting"},
+	{Page: "case", Actions: "stranger", independent: "adds the complaint wrong_payee to the open case, and then does what uphold does"},
+	{Page: "connect", Actions: "save remove"},
+	{Page: "connect", Actions: "recovery_key", PlayedBy: "a backup asks for its recovery key"},
+	{Page: "connections", Actions: "confirm_sms"},
+	{Page: "elsewhere_upload", Actions: "preview"},
+	{Page: "elsewhere_upload", Actions: "import undo", independent: inChunks},
+	{Page: "exports", Actions: AnyAction},
+	{Page: "finance", Actions: "break settle adjust reverse_entry pair accept assign explain book undo withdraw"},
+	{Page: "finance", Actions: "close", independent: "one call for each merchant, if all are chosen"},
+	{Page: "findings", Actions: "raise finding"},
+	{Page: "golive", Actions: "go_live"},
+	{Page: "health", Actions: "test_rails test_sms confirm_sms check_funds void_tests"},
+	{Page: "marks", Actions: "mark unmark"},
+	{Page: "merchant", Actions: "invite profile suspend reinstate owner own"},
+	{Page: "merchant", Actions: "change_owner", PlayedBy: "a new owner ends the shop's keys"},
+	{Page: "notifications", Actions: "test"},
+	{Page: "order_edit", Actions: "save"},
+	{Page: "order_upload", Actions: "preview allow forbid"},
+	{Page: "order_upload", Actions: "import", independent: inChunks},
+	{Page: "paid_elsewhere", Actions: "record withdraw"},
+	{Page: "pay", Actions: "check not_received"},
+	{Page: "pay", Actions: "ask", PlayedBy: "paying again keeps the case", independent: "attaches each photo to the payout, which stands without them"},
+	{Page: "people", Actions: "invite renew reset remove"},
+	{Page: "platform", Actions: "register", PlayedBy: "an omitted policy is standard"},
+	{Page: "policies", Actions: "check publish"},
+	{Page: "policy", Actions: "limits reasons payee eligibility check publish"},
+	{Page: "privacy", Actions: "find export erase"},
+	{Page: "proof", Actions: "download reveal reveal_file"},
+	{Page: "record", Actions: "confirm resend approve reject show revoke reissue dispute attach receipt paid failed returned reveal close_unpaid"},
+	{Page: "record", Actions: "not_returned arrived paid_back not_received wrong_payee informed"},
+	{Page: "record", Actions: "cancel", independent: "one call for each payout that shares the code"},
+	{Page: "roles", Actions: "switch"},
+	{Page: "service", Actions: "open suspend resume close"},
+	{Page: "setup", Actions: "start", PlayedBy: "a shop opens with a cover"},
+	{Page: "several", Actions: "judge ask"},
+	{Page: "statement_upload", Actions: "preview"},
+	{Page: "statement_upload", Actions: "import", independent: inChunks},
+	{Page: "team", Actions: "exempt cover phone invite remove add_automated stop_agent"},
+	{Page: "team", Actions: "add", PlayedBy: "a new agent pays within the suggested quota"},
+	{Page: "todo", Actions: "finding approve reject cancel take_over"},
+	{Page: "todo", Actions: "review approve_batch reject_batch close_unpaid", independent: eachSelected},
+	{Page: "tokens", Actions: "issue revoke"},
+	{Page: "wallet", Actions: "credit debit reverse owe clear"},
+	{Page: "webhook", Actions: "test resume replay change rotate remove"},
+	{Page: "webhooks", Actions: "add"},
 }
 
-// anyAction stands for the form of a page that lists no actions.
-const anyAction = "*"
+// AnyAction stands for the form of a page that lists no actions.
+const AnyAction = "*"
 
-func rowsOf(page, action string) []actionRow {
-	return slices.DeleteFunc(slices.Clone(actionRows), func(r actionRow) bool {
-		return r.page != page || r.actions != anyAction && !slices.Contains(strings.Fields(r.actions), action)
+// RowsOf returns the rows of ActionRows that match.
+func RowsOf(page, action string) []actionRow {
+	return slices.DeleteFunc(slices.Clone(ActionRows), func(r actionRow) bool {
+		return r.Page != page || r.Actions != AnyAction && !slices.Contains(strings.Fields(r.Actions), action)
 	})
 }
 
 func TestEveryActionHasItsRow(t *testing.T) {
 	t.Parallel()
 	exists := map[string]bool{}
-	for _, p := range allPages() {
-		actions := p.actions
-		if actions == nil && p.post != nil {
-			actions = []string{anyAction}
+	for _, p := range AllPages() {
+		actions := p.Actions
+		if actions == nil && p.Post != nil {
+			actions = []string{AnyAction}
 		}
 		for _, action := range actions {
-			exists[p.name+" "+action] = true
-			if n := len(rowsOf(p.name, action)); n != 1 {
-				t.Errorf("%s %s has %d rows in actionRows, want 1", p.name, action, n)
+			exists[p.Name+" "+action] = true
+			if n := len(RowsOf(p.Name, action)); n != 1 {
+				t.Errorf("%s %s has %d rows in actionRows, want 1", p.Name, action, n)
 			}
 		}
 	}
@@ -108,14 +110,14 @@ func TestEveryActionHasItsRow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, row := range actionRows {
-		for action := range strings.FieldsSeq(row.actions) {
-			if !exists[row.page+" "+action] {
-				t.Errorf("%s has no action %s", row.page, action)
+	for _, row := range ActionRows {
+		for action := range strings.FieldsSeq(row.Actions) {
+			if !exists[row.Page+" "+action] {
+				t.Errorf("%s has no action %s", row.Page, action)
 			}
 		}
-		if row.playedBy != "" && !strings.Contains(string(acceptance), strconv.Quote(row.playedBy)+":") {
-			t.Errorf("%s %s: sameActions has no row %q", row.page, row.actions, row.playedBy)
+		if row.PlayedBy != "" && !strings.Contains(string(acceptance), strconv.Quote(row.PlayedBy)+":") {
+			t.Errorf("%s %s: sameActions has no row %q", row.Page, row.Actions, row.PlayedBy)
 		}
 	}
 }
@@ -130,26 +132,26 @@ type writesKey struct{}
 
 // watchWrites fails the test if a form makes more writing calls than its row admits.
 func watchWrites(t testing.TB, c *Console) {
-	api := c.o.API
-	c.o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	api := c.Options.API
+	c.Options.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if seen, ofForm := r.Context().Value(writesKey{}).(*writes); ofForm && isWriting(r) {
 			w = &writeWatcher{ResponseWriter: w, seen: seen, call: r.Method + " " + r.URL.Path}
 		}
 		api.ServeHTTP(w, r)
 	})
-	for i, p := range c.pages {
-		if p.post == nil {
+	for i, p := range c.Pages {
+		if p.Post == nil {
 			continue
 		}
-		c.pages[i].post = func(v *visit) (any, error) {
+		c.Pages[i].Post = func(v *Visit) (any, error) {
 			seen := new(writes)
 			v.Request = v.WithContext(context.WithValue(v.Context(), writesKey{}, seen))
-			view, err := p.post(v)
+			view, err := p.Post(v)
 			seen.mu.Lock()
 			defer seen.mu.Unlock()
-			isOneCall := func(r actionRow) bool { return r.playedBy == "" && r.independent == "" }
-			if len(seen.calls) > 1 && slices.ContainsFunc(rowsOf(p.name, v.action()), isOneCall) {
-				t.Errorf("%s %s made the writing calls %q: move that below the API, or explain it in actionRows", p.name, v.action(), seen.calls)
+			isOneCall := func(r actionRow) bool { return r.PlayedBy == "" && r.independent == "" }
+			if len(seen.calls) > 1 && slices.ContainsFunc(RowsOf(p.Name, v.Action()), isOneCall) {
+				t.Errorf("%s %s made the writing calls %q: move that below the API, or explain it in actionRows", p.Name, v.Action(), seen.calls)
 			}
 			return view, err
 		}

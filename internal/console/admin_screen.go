@@ -1,4 +1,4 @@
 package console
 
-// adminScreen has the pages.
-var adminScreen = screen{templates: templateFiles, handlers: []handler{connectionsHandler, connectHandler, goLiveHandler, healthHandler, settingsHandler, merchantHandler, notificationsHandler, platformHandler, privacyHandler, setupHandler, webhooksHandler, webhookHandler}}
+// AdminScreen has the pages.
+var AdminScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{connectionsHandler, connectHandler, goLiveHandler, healthHandler, settingsHandler, merchantHandler, notificationsHandler, platformHandler, privacyHandler, setupHandler, webhooksHandler, webhookHandler}}

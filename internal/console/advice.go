@@ -9,31 +9,31 @@ import (
 	"github.com/amends-ledger/amends/internal/derive/promise"
 )
 
-// step is a part of what to try: words, and where they lead.
-type step struct {
+// Step is a part of what to try: words, and where they lead.
+type Step struct {
 	Text string
 	Href string // "" of words alone
 }
 
-// commandStart begins every command line in a hint of the API.
-const commandStart = "amends "
+// CommandStart begins every command line in a hint of the API.
+const CommandStart = "amends "
 
-// advice is what to do about a failed rule. A hint that names a command is written for the
+// Advice is what to do about a failed rule. A hint that names a command is written for the
 // CLI, so the console shows its own sentence instead, followed by links to the pages that
 // stand for those commands.
-func (v *visit) advice(f *types.Failure) []step {
+func (v *Visit) Advice(f *types.Failure) []Step {
 	if link := ownRemedy(v, f); link.Href != "" {
-		return []step{{Text: v.say("advice.own")}, link}
+		return []Step{{Text: v.Say("advice.own")}, link}
 	}
-	_, commands, found := strings.Cut(f.Try, commandStart)
+	_, commands, found := strings.Cut(f.Try, CommandStart)
 	variant := f.Name
 	if domain.IsElsewhereNo(f.Earlier) && variant != "paid_meanwhile" {
 		variant = "elsewhere"
 	}
-	var all []step
+	var all []Step
 	for _, name := range []string{"advice." + f.Rule + "/" + variant, "advice." + f.Rule} {
-		if hasText(name) {
-			all = append(all, step{Text: v.say(name)})
+		if HasText(name) {
+			all = append(all, Step{Text: v.Say(name)})
 			break
 		}
 	}
@@ -42,28 +42,28 @@ func (v *visit) advice(f *types.Failure) []step {
 		if f.Try == "" {
 			return nil
 		}
-		return []step{{Text: capital(v.lang, amounts(f.Try))}}
+		return []Step{{Text: Capital(v.Lang, Amounts(f.Try))}}
 	}
 	for found {
 		args, rest := commandLine(commands)
 		if link := pageFor(v, args); link.Href != "" && !slices.Contains(all, link) && !isHere(v, link.Href) {
 			all = append(all, link)
 		}
-		_, commands, found = strings.Cut(rest, commandStart)
+		_, commands, found = strings.Cut(rest, CommandStart)
 	}
 	return all
 }
 
 // approversCheck is what an approver should find out first, or "".
-func approversCheck(v *visit, over []types.Failure) string {
+func approversCheck(v *Visit, over []types.Failure) string {
 	risk := promise.RiskToCheck(over)
 	if risk == nil {
 		return ""
 	}
-	if key := "advice." + risk.Rule + "/" + risk.Name; hasText(key) {
-		return v.say(key)
+	if key := "advice." + risk.Rule + "/" + risk.Name; HasText(key) {
+		return v.Say(key)
 	}
-	return v.say("advice." + risk.Rule)
+	return v.Say("advice." + risk.Rule)
 }
 
 func hasTypedOrder(over []types.Failure) bool {
@@ -71,25 +71,25 @@ func hasTypedOrder(over []types.Failure) bool {
 }
 
 // isHere reports whether an address is that of the Pay form that is shown.
-func isHere(v *visit, address string) bool {
-	return v.Request != nil && v.page.name == "pay" && address == Root+"/pay?order="+escape(v.FormValue("order"))
+func isHere(v *Visit, address string) bool {
+	return v.Request != nil && v.Page.Name == "pay" && address == Root+"/pay?order="+Escape(v.FormValue("order"))
 }
 
 // ownRemedy links to where an owner who is also the administrator changes what other owners must
 // ask the platform for. The link is empty for anybody else, and for other rules.
-func ownRemedy(v *visit, f *types.Failure) step {
-	if v.administrator == nil {
-		return step{}
+func ownRemedy(v *Visit, f *types.Failure) Step {
+	if v.Administrator == nil {
+		return Step{}
 	}
 	switch rule := domain.Rule(f.Rule); {
 	case rule == domain.RuleOrderMissing, rule == domain.RulePayeeNotOnOrder:
 		return pageFor(v, []string{"orders", "import"})
 	case rule == domain.RuleOrderStateUnknown, rule == domain.RuleOrderWindowClosed, rule == domain.RuleLimitAbovePolicy, rule == domain.RuleClaimLinkForbidden:
-		return step{v.say("advice.link", "page", v.say("limits.title")), Root + "/limits"}
+		return Step{v.Say("advice.link", "page", v.Say("limits.title")), Root + "/limits"}
 	case rule == domain.RuleMerchantNotEligible, rule == domain.RuleRolloutNotInvited, f.Name == "suspended_by_platform":
-		return step{v.say("advice.link", "page", v.shopName()), shopsPath + escape(v.merchant.ID())}
+		return Step{v.Say("advice.link", "page", v.ShopName()), ShopsPath + Escape(v.Merchant.ID())}
 	}
-	return step{}
+	return Step{}
 }
 
 // commandLine splits the words of a command line off a text, up to the sentence's next
@@ -122,29 +122,29 @@ func commandLine(text string) (args []string, rest string) {
 
 // pageFor links to the page that does what a command line does. The link is empty if there
 // is no such page or the user may not open it.
-func pageFor(v *visit, args []string) step {
+func pageFor(v *Visit, args []string) Step {
 	for n := min(2, len(args)); n > 0; n-- {
 		verb := strings.Join(args[:n], " ")
-		for i := range v.c.pages {
-			p := &v.c.pages[i]
+		for i := range v.Console.Pages {
+			p := &v.Console.Pages[i]
 			at, ok := p.does[verb]
 			if !ok {
 				continue
 			}
-			if !v.open(p) || v.panel != nil {
-				return step{}
+			if !v.Open(p) || v.Panel != nil {
+				return Step{}
 			}
-			name := v.say(p.name + ".title")
+			name := v.Say(p.Name + ".title")
 			if strings.Contains(at, "{1}") {
 				if len(args) == n || strings.HasPrefix(args[n], "-") || slices.Contains(placeholders, args[n]) {
-					return step{}
+					return Step{}
 				}
-				name, at = args[n], strings.ReplaceAll(at, "{1}", escape(args[n]))
+				name, at = args[n], strings.ReplaceAll(at, "{1}", Escape(args[n]))
 			}
-			return step{Text: v.say("advice.link", "page", name), Href: Root + at}
+			return Step{Text: v.Say("advice.link", "page", name), Href: Root + at}
 		}
 	}
-	return step{}
+	return Step{}
 }
 
 // placeholders stand in a command line for an ID that the API does not know.

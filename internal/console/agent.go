@@ -13,32 +13,32 @@ import (
 )
 
 // agentHandler is one agent: what it may do and pay, and where its codes go.
-var agentHandler = handler{
-	of:      &agentPage,
-	actions: []string{"grant", "quota", "enable", "disable", "delete_quota", "phone", "remove", "invite", "limits"},
-	get:     showAgent,
-	post: func(v *visit) (any, error) {
+var agentHandler = Handler{
+	Of:      &AgentPage,
+	Actions: []string{"grant", "quota", "enable", "disable", "delete_quota", "phone", "remove", "invite", "limits"},
+	Get:     showAgent,
+	Post: func(v *Visit) (any, error) {
 		id := v.PathValue("agent")
-		if v.action() == "invite" {
-			return orShow(v, showAgent)(invite(v, types.Membership{Role: string(domain.RoleAgent), Merchant: v.merchant.ID(), Account: id}, v.URL.EscapedPath()))
+		if v.Action() == "invite" {
+			return OrShow(v, showAgent)(Invite(v, types.Membership{Role: string(domain.RoleAgent), Merchant: v.Merchant.ID(), Account: id}, v.URL.EscapedPath()))
 		}
-		if v.action() == "limits" {
-			return orShow(v, showAgent)(editPolicy(v, v.about.Profile.Policy, setLimits))
+		if v.Action() == "limits" {
+			return OrShow(v, showAgent)(editPolicy(v, v.About.Profile.Policy, setLimits))
 		}
 		to, err := actOnAgent(v, id)
 		if err == nil {
-			return v.goTo(to)
+			return v.GoTo(to)
 		}
-		return orShow(v, showAgent)(nil, err)
+		return OrShow(v, showAgent)(nil, err)
 	},
 }
 
 type agentView struct {
-	agentRow
-	Form      *form
+	AgentRow
+	Form      *Form
 	May       []tick
-	Since     *moment // it has this phone
-	DayEnds   *moment
+	Since     *Moment // it has this phone
+	DayEnds   *Moment
 	Suggested suggestedQuota
 	Grants    bool // buttons for who may
 	Sets      bool
@@ -55,18 +55,18 @@ type tick struct {
 	On   bool
 }
 
-func (a *agentView) title(v *visit) string { return v.say("agent.title", "id", a.ID) }
+func (a *agentView) PageTitle(v *Visit) string { return v.Say("agent.title", "id", a.ID) }
 
-func showAgent(v *visit) (any, error) {
+func showAgent(v *Visit) (any, error) {
 	id := v.PathValue("agent")
 	a, err := agent(v, id)
 	if err != nil {
 		return nil, err
 	}
 	view := &agentView{
-		agentRow: agentRow{Agent: a}, Form: v.newForm(), Since: v.at(a.PhoneSince), Suggested: newSuggestedQuota(v), Grants: v.can("grant-permissions"), Sets: v.can("set-quota"),
-		Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner), Removes: v.can("remove-agent"),
-		Records: Root + "/records?agent=" + escape(a.ID),
+		AgentRow: AgentRow{Agent: a}, Form: v.NewForm(), Since: v.At(a.PhoneSince), Suggested: newSuggestedQuota(v), Grants: v.Can("grant-permissions"), Sets: v.Can("set-quota"),
+		Rings: v.Can("change-phone") && v.Caller.Role == string(domain.RoleOwner), Removes: v.Can("remove-agent"),
+		Records: Root + "/records?agent=" + Escape(a.ID),
 	}
 	if view.Login, err = newStaffLogins(v, domain.RoleAgent, id); err != nil {
 		return nil, err
@@ -77,16 +77,16 @@ func showAgent(v *visit) (any, error) {
 	if a.Quota == "none" {
 		return view, nil
 	}
-	q, err := v.merchant.Quota(v.Context(), id)
+	q, err := v.Merchant.Quota(v.Context(), id)
 	if err != nil {
 		return nil, err
 	}
-	view.Quota, view.DayEnds = &q, v.at(q.Today.ResetsAt)
-	view.Suggested = suggestedQuota{PerPayout: amountOf(q.PerPayout), Daily: amountOf(q.DailyAmount), Monthly: amountOf(q.MonthlyAmount)}
+	view.Quota, view.DayEnds = &q, v.At(q.Today.ResetsAt)
+	view.Suggested = suggestedQuota{PerPayout: AmountOf(q.PerPayout), Daily: AmountOf(q.DailyAmount), Monthly: AmountOf(q.MonthlyAmount)}
 	if q.DailyCount != nil {
 		view.Suggested.Count = strconv.FormatInt(*q.DailyCount, 10)
 	}
-	p, err := v.nextPolicy()
+	p, err := v.NextPolicy()
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +95,8 @@ func showAgent(v *visit) (any, error) {
 	return view, nil
 }
 
-func amountOf(m *types.Money) string {
+// AmountOf returns "" for nil.
+func AmountOf(m *types.Money) string {
 	if m == nil {
 		return ""
 	}
@@ -104,7 +105,7 @@ func amountOf(m *types.Money) string {
 
 // quotaTyped is the quota that a form asks for. An empty field is no limit. Zero is
 // rejected: the API reads a count of zero as no limit, the opposite of what people mean.
-func quotaTyped(v *visit) (types.QuotaPut, error) {
+func quotaTyped(v *Visit) (types.QuotaPut, error) {
 	var q types.QuotaPut
 	for _, f := range []struct {
 		name string
@@ -114,10 +115,10 @@ func quotaTyped(v *visit) (types.QuotaPut, error) {
 		if text == "" {
 			continue
 		}
-		if isZero(types.Money{Amount: text}) {
-			return q, v.wrongField(f.name, "quota.zero")
+		if IsZero(types.Money{Amount: text}) {
+			return q, v.WrongField(f.name, "quota.zero")
 		}
-		m, err := money(v, text)
+		m, err := Money(v, text)
 		if err != nil {
 			return q, err
 		}
@@ -126,25 +127,25 @@ func quotaTyped(v *visit) (types.QuotaPut, error) {
 	if text := strings.TrimSpace(v.PostFormValue("count")); text != "" {
 		n, err := strconv.Atoi(pasted.Number(text))
 		if err != nil || n < 0 {
-			return q, v.wrongField("count", "agent.count.wrong", "text", text)
+			return q, v.WrongField("count", "agent.count.wrong", "text", text)
 		}
 		if n == 0 {
-			return q, v.wrongField("count", "quota.zero")
+			return q, v.WrongField("count", "quota.zero")
 		}
 		q.DailyCount = n
 	}
 	if q == (types.QuotaPut{}) {
-		return q, v.wrong("quota.empty")
+		return q, v.Wrong("quota.empty")
 	}
 	return q, checkQuotaOrder(v, &q)
 }
 
 // actOnAgent does what the pressed button says, and tells where that leads.
-func actOnAgent(v *visit, id string) (to string, err error) {
-	m, ctx, key := v.merchant, v.Context(), v.key("")
+func actOnAgent(v *Visit, id string) (to string, err error) {
+	m, ctx, key := v.Merchant, v.Context(), v.Key("")
 	to = v.URL.Path
-	deletion := confirmation{Action: v.action(), Facts: []keyValue{{v.say("team.id"), id}}, Danger: true}
-	switch v.action() {
+	deletion := Confirmation{Action: v.Action(), Facts: []KeyValue{{Key: v.Say("team.id"), Value: id}}, Danger: true}
+	switch v.Action() {
 	case "grant":
 		return to, savePermissions(v, id)
 	case "quota":
@@ -156,7 +157,7 @@ func actOnAgent(v *visit, id string) (to string, err error) {
 		_, err := m.DisableQuota(ctx, id, key)
 		return to, err
 	case "delete_quota":
-		if err := v.confirm(deletion); err != nil {
+		if err := v.Confirm(deletion); err != nil {
 			return to, err
 		}
 		_, err := m.RemoveQuota(ctx, id, key)
@@ -170,35 +171,35 @@ func actOnAgent(v *visit, id string) (to string, err error) {
 		if err != nil {
 			return to, err
 		}
-		for _, shop := range v.otherShops() { // the person may have another account there
-			deletion.Warning += " " + v.say("confirm.remove.elsewhere", "shop", shop.shopName())
+		for _, shop := range v.OtherShops() { // the person may have another account there
+			deletion.Warning += " " + v.Say("confirm.remove.elsewhere", "shop", shop.ShopName())
 		}
-		deletion.Remaining = remainingOf(v, types.Membership{Role: string(domain.RoleAgent), Merchant: m.ID(), Account: id})
-		if err := v.confirm(deletion); err != nil {
+		deletion.Remaining = RemainingOf(v, types.Membership{Role: string(domain.RoleAgent), Merchant: m.ID(), Account: id})
+		if err := v.Confirm(deletion); err != nil {
 			return to, err
 		}
 		_, err := m.RemoveAgent(ctx, id, key)
 		return Root + "/team", err
 	}
-	return to, v.wrong("problem.action")
+	return to, v.Wrong("problem.action")
 }
 
 // waitingPayoutsWarning names the payouts that removing an agent would leave unfinished, by their
 // orders. It returns "" if there are none.
-func waitingPayoutsWarning(v *visit, agent string) (string, error) {
+func waitingPayoutsWarning(v *Visit, agent string) (string, error) {
 	const shown = 10
 	waiting := client.PayoutFilter{Agent: agent, Statuses: []string{string(domain.Requested), string(domain.AwaitingSMS), string(domain.AwaitingApproval)}}
-	page, err := v.merchant.PayoutsPage(v.Context(), waiting, client.Page{Limit: shown + 1})
+	page, err := v.Merchant.PayoutsPage(v.Context(), waiting, client.Page{Limit: shown + 1})
 	if err != nil || len(page.Payouts) == 0 {
 		return "", err
 	}
 	var names []string
 	for _, p := range page.Payouts {
-		money, _ := showMoney(p.Money) // the API wrote it
+		money, _ := ShowMoney(p.Money) // the API wrote it
 		names = append(names, cmp.Or(p.OrderNo, p.PayoutNo)+" "+money)
 	}
 	if len(names) > shown {
 		names[shown] = "…"
 	}
-	return v.say("confirm.remove.waiting", "payouts", strings.Join(names, ", ")), nil
+	return v.Say("confirm.remove.waiting", "payouts", strings.Join(names, ", ")), nil
 }

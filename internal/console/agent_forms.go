@@ -9,8 +9,8 @@ import (
 
 // An agent may be stopped while their page is open elsewhere, so its forms change only what was edited.
 
-func agent(v *visit, id string) (types.Agent, error) {
-	list, err := v.merchant.Agents(v.Context())
+func agent(v *Visit, id string) (types.Agent, error) {
+	list, err := v.Merchant.Agents(v.Context())
 	if err != nil {
 		return types.Agent{}, err
 	}
@@ -21,28 +21,28 @@ func agent(v *visit, id string) (types.Agent, error) {
 	return list.Agents[i], nil
 }
 
-func savePermissions(v *visit, id string) error {
-	e, err := v.edit()
+func savePermissions(v *Visit, id string) error {
+	e, err := v.Edit()
 	if err != nil {
 		return err
 	}
-	answer, err := v.merchant.GrantPermissions(v.Context(), id, append([]string{}, e.form.PostForm["may"]...), v.key(""))
-	return e.saved(answer.Replayed, err)
+	answer, err := v.Merchant.GrantPermissions(v.Context(), id, append([]string{}, e.Form.PostForm["may"]...), v.Key(""))
+	return e.Saved(answer.Replayed, err)
 }
 
-func saveQuota(v *visit, id string) error {
+func saveQuota(v *Visit, id string) error {
 	a, err := agent(v, id)
 	if err != nil {
 		return err
 	}
 	if a.Quota == "none" && v.PostForm.Has("has_quota") {
-		return v.wrong("agent.quota.deleted")
+		return v.Wrong("agent.quota.deleted")
 	}
-	e, err := v.edit()
+	e, err := v.Edit()
 	if err != nil {
 		return err
 	}
-	typed, err := quotaTyped(e.form)
+	typed, err := quotaTyped(e.Form)
 	if err != nil {
 		return err
 	}
@@ -50,16 +50,16 @@ func saveQuota(v *visit, id string) error {
 	if typed.DailyCount > 0 {
 		patch.DailyCount = &typed.DailyCount
 	}
-	answer, err := v.merchant.ChangeQuota(v.Context(), id, patch, v.key(""))
+	answer, err := v.Merchant.ChangeQuota(v.Context(), id, patch, v.Key(""))
 	// A page without a quota looks the same before the first one and after its deletion, so it may be stale.
-	if deleted := rejectsField(err, "keep_disabled"); deleted {
-		if err := v.confirm(confirmation{Action: "restore_quota", Facts: []keyValue{{v.say("team.id"), id}}}); err != nil {
+	if deleted := RejectsField(err, "keep_disabled"); deleted {
+		if err := v.Confirm(Confirmation{Action: "restore_quota", Facts: []KeyValue{{Key: v.Say("team.id"), Value: id}}}); err != nil {
 			return err
 		}
 		patch.StayDisabled = new(false)
-		answer, err = v.merchant.ChangeQuota(v.Context(), id, patch, v.key("restore"))
+		answer, err = v.Merchant.ChangeQuota(v.Context(), id, patch, v.Key("restore"))
 	}
-	return e.saved(answer.Replayed, err)
+	return e.Saved(answer.Replayed, err)
 }
 
 func emptyLimits(q *types.QuotaPut) (names []string) {

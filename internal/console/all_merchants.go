@@ -7,41 +7,41 @@ import (
 	"github.com/amends-ledger/amends/client"
 )
 
-// coversCurrency reports whether the page is about all merchants of the currency in its address or form.
-func (v *visit) coversCurrency() bool {
-	return v.page.byCurrency && v.merchant.ID() == "" && v.FormValue("merchant") == "" && v.FormValue("currency") != ""
+// CoversCurrency reports whether the page is about all merchants of the currency in its address or form.
+func (v *Visit) CoversCurrency() bool {
+	return v.Page.byCurrency && v.Merchant.ID() == "" && v.FormValue("merchant") == "" && v.FormValue("currency") != ""
 }
 
-// covered is the page's merchant, or all.
-func covered(v *visit) client.Merchant {
-	if v.coversCurrency() {
-		return v.api.AllMerchants()
+// Covered is the page's merchant, or all.
+func Covered(v *Visit) client.Merchant {
+	if v.CoversCurrency() {
+		return v.API.AllMerchants()
 	}
-	return v.merchant
+	return v.Merchant
 }
 
-// inScope makes an address without a query cover all merchants, if this page does.
-func inScope(v *visit, address string) string {
-	if !v.coversCurrency() {
+// InScope makes an address without a query cover all merchants, if this page does.
+func InScope(v *Visit, address string) string {
+	if !v.CoversCurrency() {
 		return address
 	}
 	return address + "?currency=" + url.QueryEscape(v.FormValue("currency"))
 }
 
-// allCurrencies are those of all merchants; v.shops has only the first few.
-func allCurrencies(v *visit) ([]string, error) {
-	list, err := v.api.FindMerchants(v.Context(), client.MerchantFilter{Currencies: true}, client.Page{Limit: 1})
+// AllCurrencies are those of all merchants; v.Shops has only the first few.
+func AllCurrencies(v *Visit) ([]string, error) {
+	list, err := v.API.FindMerchants(v.Context(), client.MerchantFilter{Currencies: true}, client.Page{Limit: 1})
 	return list.Currencies, err
 }
 
-// scopes link to the requested page for all merchants of each currency.
-func (v *visit) scopes(currencies []string) (all []choice) {
-	q := v.listQuery()
+// Scopes link to the requested page for all merchants of each currency.
+func (v *Visit) Scopes(currencies []string) (all []Choice) {
+	q := v.ListQuery()
 	q.Del("merchant")
 	for _, c := range currencies {
 		q.Set("currency", c)
-		here := v.coversCurrency() && strings.EqualFold(c, v.FormValue("currency"))
-		all = append(all, choice{v.say("report.all", "currency", c), v.URL.Path + "?" + q.Encode(), here})
+		here := v.CoversCurrency() && strings.EqualFold(c, v.FormValue("currency"))
+		all = append(all, Choice{Name: v.Say("report.all", "currency", c), Href: v.URL.Path + "?" + q.Encode(), Here: here})
 	}
 	return all
 }

@@ -17,17 +17,17 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// maxForm bounds what a form may send: a sheet of a thousand payouts is the longest.
-const maxForm = 8 << 20
+// MaxForm bounds what a form may send: a sheet of a thousand payouts is the longest.
+const MaxForm = 8 << 20
 
 // visit answers a request for a page.
-func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *page) {
+func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *Page) {
 	r = c.watchViews(r.WithContext(shop.WithStep(r.Context())))
-	if r.Header.Get(panelHeader) != "" {
+	if r.Header.Get(PanelHeader) != "" {
 		c.visitPanel(w, r, p)
 		return
 	}
-	v := &visit{Request: r, c: c, w: w, page: p, lang: languageOf(r)}
+	v := &Visit{Request: r, Console: c, Writer: w, Page: p, Lang: LanguageOf(r)}
 	v.resumeStep()
 	if v.identify() {
 		v.answer()
@@ -35,21 +35,21 @@ func (c *Console) visit(w http.ResponseWriter, r *http.Request, p *page) {
 }
 
 // answer runs the page's handler and shows what it says.
-func (v *visit) answer() {
+func (v *Visit) answer() {
 	if missing := v.missing(); missing != nil {
-		if v.hasOtherRoles() {
-			missing.Switch = Root + rolesPath + "?to=" + url.QueryEscape(v.address())
+		if v.HasOtherRoles() {
+			missing.Switch = Root + RolesPath + "?to=" + url.QueryEscape(v.Address())
 		}
-		v.show(http.StatusForbidden, "denied", missing, nil)
+		v.Show(http.StatusForbidden, "denied", missing, nil)
 		return
 	}
 	refused := v.takeRefusal()
 	// The frame does without what it could not read, unless that decides whose figures the page shows.
-	if refused != nil && v.shopsUnknown && v.merchant.ID() == "" && !v.page.isSetting() {
+	if refused != nil && v.shopsUnknown && v.Merchant.ID() == "" && !v.Page.IsSetting() {
 		v.fail(refused)
 		return
 	}
-	if v.page.aboutMerchant() && v.merchant.ID() == "" && !v.coversCurrency() {
+	if v.Page.aboutMerchant() && v.Merchant.ID() == "" && !v.CoversCurrency() {
 		v.chooseMerchant()
 		return
 	}
@@ -58,10 +58,10 @@ func (v *visit) answer() {
 		return
 	}
 	view, err := handle(v)
-	if _, ok := view.(answered); ok || v.askConfirmation(err) {
+	if _, ok := view.(Answered); ok || v.askConfirmation(err) {
 		return
 	}
-	if !v.elsewhere(err) { // the second factor continues the form
+	if !v.Elsewhere(err) { // the second factor continues the form
 		v.dropSentSteps()
 	}
 	refused = v.takeRefusal()
@@ -69,20 +69,20 @@ func (v *visit) answer() {
 		v.fail(refused)
 		return
 	}
-	if to, ok := view.(redirect); ok && err == nil {
-		http.Redirect(v.w, v.Request, withMerchant(string(to), v.pinnedMerchant()), http.StatusSeeOther)
+	if to, ok := view.(Redirect); ok && err == nil {
+		http.Redirect(v.Writer, v.Request, WithMerchant(string(to), v.PinnedMerchant()), http.StatusSeeOther)
 		return
 	}
-	if to, ok := view.(forward); ok && err == nil {
-		forwardTo(v, withMerchant(string(to), v.pinnedMerchant()))
+	if to, ok := view.(Forward); ok && err == nil {
+		forwardTo(v, WithMerchant(string(to), v.PinnedMerchant()))
 		return
 	}
-	if err != nil && (isNil(view) || v.elsewhere(err)) {
+	if err != nil && (isNil(view) || v.Elsewhere(err)) {
 		v.fail(err)
 		return
 	}
 	if !v.keepAnswer(err) {
-		v.show(statusOf(err), v.page.name, view, err)
+		v.Show(StatusOf(err), v.Page.Name, view, err)
 	}
 }
 
@@ -94,92 +94,93 @@ func isNil(view any) bool {
 
 // handle picks the handler. A form reaches post only with one of the page's actions, so no
 // handler can mistake a missing or unknown action for a default.
-func handle(v *visit) (any, error) {
-	switch p := v.page; {
+func handle(v *Visit) (any, error) {
+	switch p := v.Page; {
 	case v.Method != http.MethodPost:
-		return p.get(v)
-	case p.post == nil:
+		return p.Get(v)
+	case p.Post == nil:
 		return nil, &types.Problem{Status: http.StatusMethodNotAllowed, Code: "METHOD_NOT_ALLOWED"}
-	case v.wentBack(), v.isForwarded():
-		return p.get(v)
+	case v.WentBack(), v.IsForwarded():
+		return p.Get(v)
 	case v.formIsFromSandbox():
-		return nil, v.wrong("problem.sandbox")
-	case p.actions != nil && !slices.Contains(p.actions, v.action()):
-		view, err := p.get(v)
-		if _, elsewhere := view.(redirect); elsewhere {
+		return nil, v.Wrong("problem.sandbox")
+	case p.Actions != nil && !slices.Contains(p.Actions, v.Action()):
+		view, err := p.Get(v)
+		if _, elsewhere := view.(Redirect); elsewhere {
 			return view, err
 		}
-		if v.ContentLength > maxForm { // no field could be read
-			return view, cmp.Or(err, v.wrong("problem.form.large", "size", megabytes(maxUpload)))
+		if v.ContentLength > MaxForm { // no field could be read
+			return view, cmp.Or(err, v.Wrong("problem.form.large", "size", Megabytes(MaxUpload)))
 		}
-		return view, cmp.Or(err, v.wrong("problem.action"))
+		return view, cmp.Or(err, v.Wrong("problem.action"))
 	}
-	return v.page.post(v)
+	return v.Page.Post(v)
 }
 
-// forward is a redirect to a page that shows the account that was typed.
-type forward string
+// Forward is a redirect to a page that shows the account that was typed.
+type Forward string
 
 // forwardTo keeps the account in a step. The panel has no cookies, so it sends its form again.
-func forwardTo(v *visit, address string) {
+func forwardTo(v *Visit, address string) {
 	typed := url.Values{}
 	for _, name := range []string{"do", "merchant", "payee", "payee_name", "payee_kind"} {
 		typed.Set(name, v.PostFormValue(name))
 	}
 	if !v.goToStep(address, &keptStep{}, typed, nil) {
-		http.Redirect(v.w, v.Request, address, http.StatusTemporaryRedirect)
+		http.Redirect(v.Writer, v.Request, address, http.StatusTemporaryRedirect)
 	}
 }
 
-func (v *visit) isForwarded() bool { return v.page.forwarded != "" && v.action() == v.page.forwarded }
+// IsForwarded reports whether another page's form was forwarded here.
+func (v *Visit) IsForwarded() bool { return v.Page.Forwarded != "" && v.Action() == v.Page.Forwarded }
 
-// action is the value of the button that was pressed.
-func (v *visit) action() string { return v.PostFormValue("do") }
+// Action is the value of the button that was pressed.
+func (v *Visit) Action() string { return v.PostFormValue("do") }
 
-// text is a field of the submitted form, without surrounding space and with line feeds for line breaks.
-func (v *visit) text(name string) string {
+// Text is a field of the submitted form, without surrounding space and with line feeds for line breaks.
+func (v *Visit) Text(name string) string {
 	return strings.TrimSpace(strings.ReplaceAll(v.PostFormValue(name), "\r\n", "\n"))
 }
 
-// wentBack reports whether the person declined on the confirmation page.
-func (v *visit) wentBack() bool { return v.PostFormValue(confirmField) == goBack }
+// WentBack reports whether the person declined on the confirmation page.
+func (v *Visit) WentBack() bool { return v.PostFormValue(ConfirmField) == GoBack }
 
-// elsewhere tells whether an error is not about what was asked but about who asks: then
+// Elsewhere tells whether an error is not about what was asked but about who asks: then
 // the answer is another page.
-func (v *visit) elsewhere(err error) bool {
+func (v *Visit) Elsewhere(err error) bool {
 	p, ok := errors.AsType[*types.Problem](err)
-	return ok && (p.Status == http.StatusUnauthorized || p.Code == secondFactorNeeded)
+	return ok && (p.Status == http.StatusUnauthorized || p.Code == SecondFactorNeeded)
 }
 
 // fail shows an error in place of the page.
-func (v *visit) fail(err error) {
+func (v *Visit) fail(err error) {
 	p, _ := errors.AsType[*types.Problem](err)
 	switch {
-	case p != nil && p.Status == http.StatusUnauthorized && v.panel != nil:
-		v.c.endPanel(v.w, v.Request, "panel.ended")
+	case p != nil && p.Status == http.StatusUnauthorized && v.Panel != nil:
+		v.Console.endPanel(v.Writer, v.Request, "panel.ended")
 	case p != nil && p.Status == http.StatusUnauthorized:
-		v.c.keepToken(v.w, v.Request, "", nil)
-		v.c.loginAgain(v.w, v.Request, "over", v.wayBack())
-	case p != nil && p.Code == secondFactorNeeded && v.Method == http.MethodPost:
+		v.Console.KeepToken(v.Writer, v.Request, "", nil)
+		v.Console.LoginAgain(v.Writer, v.Request, "over", v.wayBack())
+	case p != nil && p.Code == SecondFactorNeeded && v.Method == http.MethodPost:
 		v.askFactor(nil)
 	case errors.Is(err, errOtherMerchantsForm):
 		v.refuseOtherMerchantsForm()
-	case statusOf(err) == http.StatusNotFound:
+	case StatusOf(err) == http.StatusNotFound:
 		v.showNotFound(err)
-	case isPreparing(err):
-		v.show(http.StatusServiceUnavailable, "nothing", nil, err)
+	case IsPreparing(err):
+		v.Show(http.StatusServiceUnavailable, "nothing", nil, err)
 	default:
-		if statusOf(err) >= http.StatusInternalServerError {
-			v.c.o.Log.WarnContext(v.Context(), "console request failed", "path", v.URL.Path, "error", err)
+		if StatusOf(err) >= http.StatusInternalServerError {
+			v.Console.Options.Log.WarnContext(v.Context(), "console request failed", "path", v.URL.Path, "error", err)
 		}
-		v.show(statusOf(err), "nothing", nil, err)
+		v.Show(StatusOf(err), "nothing", nil, err)
 	}
 }
 
-// statusOf is the status of a page that tells an error.
-func statusOf(err error) int {
+// StatusOf is the status of a page that tells an error.
+func StatusOf(err error) int {
 	p, ok := errors.AsType[*types.Problem](err)
-	var invalid *mistake
+	var invalid *Mistake
 	switch {
 	case err == nil:
 		return http.StatusOK
@@ -191,21 +192,21 @@ func statusOf(err error) int {
 	return http.StatusServiceUnavailable
 }
 
-// screenView is what the shell around every page shows.
-type screenView struct {
+// ScreenView is what the shell around every page shows.
+type ScreenView struct {
 	Lang     explain.Lang
 	Langs    []explain.Lang
 	Page     string // name of its template
 	Title    string
 	Number   string // of the one thing that the page is about; the title has it too
 	Here     string // address of this page
-	Menu     []entry
-	Section  []choice // tabs that the page shares with its neighbours in the menu
+	Menu     []Entry
+	Section  []Choice // tabs that the page shares with its neighbours in the menu
 	Who      string   // login name, or else account; "" for who is not logged in
 	Role     string
 	Switches bool // the login has other roles
 	Merchant string
-	Shops    []choice // see switcher
+	Shops    []Choice // see switcher
 	// Position is the log's end when the page was made, and MerchantID whose changes it
 	// follows from there; 0: it does not change by itself.
 	Position    int64
@@ -213,10 +214,10 @@ type screenView struct {
 	Inbox       string
 	Sandbox     *sandboxNotice
 	BackupAlert string // see Options
-	Conditions  []conditionRow
+	Conditions  []ConditionRow
 	GoLive      bool // the person can take the ledger live
 	Shortfall   bool // the last funds check found one
-	Problem     *problemBox
+	Problem     *ProblemBox
 	Posted      bool   // it answers a POST: see keptStep
 	Reloads     bool   // its figures are being prepared
 	Search      bool   // the shell has the search box
@@ -226,86 +227,86 @@ type screenView struct {
 
 	layout    string          // the template around the content; "" for the shell
 	isStep    bool            // it was loaded by GET, whatever its request says
-	pinned    string          // see pinnedMerchant
-	submitted *submission     // to put back into its form; nil for none
-	invalid   *formErrors     // to show beside their fields; nil for none
+	pinned    string          // see PinnedMerchant
+	submitted *Submission     // to put back into its form; nil for none
+	invalid   *FormErrors     // to show beside their fields; nil for none
 	about     client.Merchant // whose sandbox notice the page has; none: the ledger's
 }
 
 // titled is a view that says what its page is called; others have the text NAME.title.
-type titled interface{ title(*visit) string }
+type titled interface{ PageTitle(*Visit) string }
 
 // numbered is a view of one thing whose number is long, and shown small.
-type numbered interface{ number() string }
+type numbered interface{ ShownNumber() string }
 
 // Heading is the title above the page, without the number.
-func (s *screenView) Heading() string {
+func (s *ScreenView) Heading() string {
 	return strings.TrimSpace(strings.TrimSuffix(s.Title, s.Number))
 }
 
-// show answers with a page.
-func (v *visit) show(status int, name string, content any, err error) {
+// Show answers with a page.
+func (v *Visit) Show(status int, name string, content any, err error) {
 	v.viewsDown = v.viewsDown || status >= http.StatusInternalServerError
-	s := screenView{
-		Lang: v.lang, Langs: explain.Langs(), Page: name, Title: v.say(name + ".title"), Here: v.address(), Menu: v.menu(),
-		Who: v.ownName(), Role: v.caller.Role, Merchant: v.shopName(), Content: content, Shortfall: v.shortfall(),
-		Section: v.sectionTabs(), Switches: v.hasOtherRoles(), Shops: v.switcher(), pinned: v.pinnedMerchant(),
+	s := ScreenView{
+		Lang: v.Lang, Langs: explain.Langs(), Page: name, Title: v.Say(name + ".title"), Here: v.Address(), Menu: v.Menu(),
+		Who: v.ownName(), Role: v.Caller.Role, Merchant: v.ShopName(), Content: content, Shortfall: v.shortfall(),
+		Section: v.sectionTabs(), Switches: v.HasOtherRoles(), Shops: v.switcher(), pinned: v.PinnedMerchant(),
 	}
-	if name == "nothing" && isPreparing(err) {
-		s.Title = v.say("preparing.title")
+	if name == "nothing" && IsPreparing(err) {
+		s.Title = v.Say("preparing.title")
 	}
-	if v.administrator != nil || v.ownsEveryShop() {
+	if v.Administrator != nil || v.OwnsEveryShop() {
 		s.Role = string(domain.RoleOwner)
 	}
-	s.GoLive = name == "home" && v.can("list-connections") && v.c.o.Demo == nil
-	if v.panel != nil {
-		s.layout, s.HostOrigin = "panel", v.panel.Origin
+	s.GoLive = name == "home" && v.Can("list-connections") && v.Console.Options.Demo == nil
+	if v.Panel != nil {
+		s.layout, s.HostOrigin = "panel", v.Panel.Origin
 	}
 	if t, ok := content.(titled); ok {
-		s.Title = t.title(v)
+		s.Title = t.PageTitle(v)
 	}
 	if n, ok := content.(numbered); ok {
-		s.Number = n.number()
+		s.Number = n.ShownNumber()
 	}
-	if v.caller.Merchant != "" || v.page.aboutMerchant() {
-		s.about = v.merchant
+	if v.Caller.Merchant != "" || v.Page.aboutMerchant() {
+		s.about = v.Merchant
 	}
-	if v.c.o.Demo != nil {
-		s.Inbox = v.c.o.Demo.Inbox
+	if v.Console.Options.Demo != nil {
+		s.Inbox = v.Console.Options.Demo.Inbox
 	}
-	if v.can("list-changes") && v.merchant.ID() != "" && v.staysLive(name) {
-		s.Position, s.MerchantID = v.horizon.before(v.caller.Position), v.merchant.ID()
+	if v.Can("list-changes") && v.Merchant.ID() != "" && v.staysLive(name) {
+		s.Position, s.MerchantID = v.Horizon.before(v.Caller.Position), v.Merchant.ID()
 	}
 	if err != nil {
-		s.Problem = v.problem(err)
-		s.Reloads = isPreparing(err) && v.Method != http.MethodPost
+		s.Problem = v.Problem(err)
+		s.Reloads = IsPreparing(err) && v.Method != http.MethodPost
 		v.keepKey(err)
 		if fields := v.fieldErrors(err); fields != nil {
 			_ = v.ParseForm() // an unreadable form has no values to look for
-			s.invalid = &formErrors{v.Method, v.Form, fields}
+			s.invalid = &FormErrors{Method: v.Method, Values: v.Form, Errors: fields}
 		}
 	}
 	if err == nil {
 		v.kept.tell(v, &s)
 	}
 	s.isStep = v.kept != nil
-	s.Saved, s.Search = v.takeSaved(), v.can("list-payouts")
-	if v.Method == http.MethodPost && name == v.page.name && (s.Problem != nil || v.wentBack()) {
-		s.submitted = &submission{v.address(), v.PostForm}
+	s.Saved, s.Search = v.takeSaved(), v.Can("list-payouts")
+	if v.Method == http.MethodPost && name == v.Page.Name && (s.Problem != nil || v.WentBack()) {
+		s.submitted = &Submission{To: v.Address(), Values: v.PostForm}
 	}
 	if s.Who != "" || status == http.StatusServiceUnavailable {
-		s.Conditions = v.conditions()
+		s.Conditions = v.Conditions()
 	}
-	v.c.write(v.w, v.Request, status, &s)
+	v.Console.Write(v.Writer, v.Request, status, &s)
 }
 
-// shopName names the page's merchant; "" if it has none.
-func (v *visit) shopName() string { return cmp.Or(v.about.Profile.Name, v.merchant.ID()) }
+// ShopName names the page's merchant; "" if it has none.
+func (v *Visit) ShopName() string { return cmp.Or(v.About.Profile.Name, v.Merchant.ID()) }
 
 // keepKey leaves a form its key where nobody knows whether the command was taken, or it
 // certainly was not: sent again it then does nothing twice. Whatever else is wrong was
 // answered, and trying again takes a new key.
-func (v *visit) keepKey(err error) {
+func (v *Visit) keepKey(err error) {
 	var unknown *client.OutcomeUnknown
 	var away *client.Unavailable
 	problem, isProblem := errors.AsType[*types.Problem](err)
@@ -316,30 +317,30 @@ func (v *visit) keepKey(err error) {
 	}
 }
 
-// address is where a reload of this page leads.
-func (v *visit) address() string { return v.URL.RequestURI() }
+// Address is where a reload of this page leads.
+func (v *Visit) Address() string { return v.URL.RequestURI() }
 
-// write writes a page, whole or not at all.
-func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *screenView) {
+// Write writes a page, whole or not at all.
+func (c *Console) Write(w http.ResponseWriter, r *http.Request, status int, s *ScreenView) {
 	s.Sandbox = c.sandboxNotice(r)
 	s.Posted = r.Method == http.MethodPost && !s.isStep
-	if c.o.BackupAlert != nil && s.Who != "" {
+	if c.Options.BackupAlert != nil && s.Who != "" {
 		s.BackupAlert = c.backupAlert()
 	}
 	var b bytes.Buffer
-	t, err := c.screens[string(s.Lang)+"/"+s.Page]()
+	t, err := c.Templates[string(s.Lang)+"/"+s.Page]()
 	if err == nil {
 		err = t.ExecuteTemplate(&b, cmp.Or(s.layout, t.Name()), s)
 	}
 	body := pinMerchant(b.Bytes(), s.pinned)
 	if err == nil {
-		body, err = stampOriginals(body, r.PostForm)
+		body, err = StampOriginals(body, r.PostForm)
 	}
 	if err == nil && (s.submitted != nil || s.invalid != nil) {
 		body, err = s.restoreForm(body)
 	}
 	if err != nil {
-		c.o.Log.ErrorContext(r.Context(), "make a page of the console", "page", s.Page, "error", err)
+		c.Options.Log.ErrorContext(r.Context(), "make a page of the console", "page", s.Page, "error", err)
 		http.Error(w, "something is wrong here; it is in the server's log", http.StatusInternalServerError)
 		return
 	}
@@ -357,9 +358,9 @@ func (c *Console) write(w http.ResponseWriter, r *http.Request, status int, s *s
 
 // refuse answers a request that no visit can be made of.
 func (c *Console) refuse(w http.ResponseWriter, r *http.Request, status int, why string) {
-	lang := languageOf(r)
-	c.write(w, r, status, &screenView{
-		Lang: lang, Langs: explain.Langs(), Page: "nothing", Title: say(lang, "nothing.title"), Here: Root,
-		Problem: &problemBox{Title: say(lang, "problem."+why), Detail: say(lang, "problem."+why+".detail")},
+	lang := LanguageOf(r)
+	c.Write(w, r, status, &ScreenView{
+		Lang: lang, Langs: explain.Langs(), Page: "nothing", Title: Say(lang, "nothing.title"), Here: Root,
+		Problem: &ProblemBox{Title: Say(lang, "problem."+why), Detail: Say(lang, "problem."+why+".detail")},
 	})
 }

@@ -11,7 +11,7 @@ import (
 func TestRetryableErrorKeepsTheKey(t *testing.T) {
 	t.Parallel()
 	for retryable, want := range map[bool]string{true: "sent", false: "new"} {
-		v := &visit{Request: &http.Request{PostForm: url.Values{"key": {"sent"}}}, form: &form{Key: "new"}}
+		v := &Visit{Request: &http.Request{PostForm: url.Values{"key": {"sent"}}}, form: &Form{Key: "new"}}
 		v.keepKey(&types.Problem{Retryable: retryable})
 		if v.form.Key != want {
 			t.Errorf("retryable %t: the key is %q, want %q", retryable, v.form.Key, want)

@@ -13,14 +13,14 @@ import (
 
 func TestApproverSeesTheFiguresThatLimitThePayout(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, openShop)
-	ctx, boss, placed := t.Context(), s.session(apitest.Owner), clocktest.Now().Add(-time.Hour)
+	s := NewFormSite(t, OpenShop)
+	ctx, boss, placed := t.Context(), s.Session(apitest.Owner), clocktest.Now().Add(-time.Hour)
 	sale := func(no, total, refund, version string) *types.OrderFacts {
 		return &types.OrderFacts{Customer: "buyer-" + no, Total: apitest.CNY(total), Refunded: new(apitest.CNY(refund)), Version: version, PlacedAt: &placed}
 	}
 	ask := func(no, amount string, order *types.OrderFacts) (payoutNo string) {
 		q := types.PayoutRequest{OrderNo: no, Money: apitest.CNY(amount), Reason: "shipping", Order: order}
-		asked, _ := s.platform().RequestPayout(ctx, q, client.As("agent/amy"))
+		asked, _ := s.Platform().RequestPayout(ctx, q, client.As("agent/amy"))
 		return asked.Value.PayoutNo
 	}
 	for no, c := range map[string]struct {
@@ -33,35 +33,35 @@ func TestApproverSeesTheFiguresThatLimitThePayout(t *testing.T) {
 		"agreement": {"0.00", "200.00", "", "", "¥50.00", false},
 		"news":      {"0.00", "200.00", "20.00", "20.00", "¥30.00", false},
 	} {
-		s.must(nil, s.platform().PutOrder(ctx, no, *sale(no, "200.00", c.storedRefund, "")))
+		s.Must(nil, s.Platform().PutOrder(ctx, no, *sale(no, "200.00", c.storedRefund, "")))
 		payoutNo := ask(no, "150.00", sale(no, c.statedTotal, "0.00", "3"))
-		s.awaitStatus(payoutNo, "AWAITING_APPROVAL")
+		s.AwaitStatus(payoutNo, "AWAITING_APPROVAL")
 		if c.laterRefund != "" {
 			ask(no, "999.00", sale(no, "200.00", c.laterRefund, "4"))
 		}
-		page, stored := boss.get(payoutAddress(payoutNo)), english("payment.history.stored", "paid", "¥200.00", "refunded", "¥"+cmp.Or(c.laterRefund, c.storedRefund))
-		page.has(t, "<dt>"+english("pay.left")+"</dt><dd>"+c.remaining+"</dd>")
+		page, stored := boss.Get(PayoutAddress(payoutNo)), English("payment.history.stored", "paid", "¥200.00", "refunded", "¥"+cmp.Or(c.laterRefund, c.storedRefund))
+		page.Has(t, "<dt>"+English("pay.left")+"</dt><dd>"+c.remaining+"</dd>")
 		if c.stricter {
-			page.has(t, stored)
+			page.Has(t, stored)
 		} else {
-			page.lacks(t, "The stored order says")
+			page.Lacks(t, "The stored order says")
 		}
 		wantTaskFigures(s, payoutNo, c.statedTotal, c.refund)
 	}
 }
 
 // wantTaskFigures compares the order's total and its refund, which may be "", in a payout's approval task.
-func wantTaskFigures(s *formSite, payoutNo, total, refund string) {
-	s.t.Helper()
-	all, err := s.owner().Tasks(s.t.Context())
-	s.must(nil, err)
+func wantTaskFigures(s *FormSite, payoutNo, total, refund string) {
+	s.T.Helper()
+	all, err := s.Owner().Tasks(s.T.Context())
+	s.Must(nil, err)
 	var got []string
 	for _, task := range all.Tasks {
 		if task.PayoutNo == payoutNo {
-			got = append(got, amountOf(task.OrderTotal), amountOf(task.OrderRefunded))
+			got = append(got, AmountOf(task.OrderTotal), AmountOf(task.OrderRefunded))
 		}
 	}
 	if len(got) != 2 || got[0] != total || got[1] != refund {
-		s.t.Errorf("the task of %s has %q, want %s and %q", payoutNo, got, total, refund)
+		s.T.Errorf("the task of %s has %q, want %s and %q", payoutNo, got, total, refund)
 	}
 }

@@ -1,8 +1,8 @@
 package console
 
 // New makes a console.
-func New(o Options) (*Console, error) { return newShell(o, sharedTemplates, allScreens()) }
+func New(o Options) (*Console, error) { return Assemble(o, SharedTemplates, allScreens()) }
 
-func allScreens() []screen {
-	return []screen{payScreen, recordsScreen, todoScreen, casesScreen, ordersScreen, uploadsScreen, financeScreen, reportScreen, teamScreen, loginScreen, adminScreen}
+func allScreens() []Screen {
+	return []Screen{PayScreen, RecordsScreen, TodoScreen, CasesScreen, OrdersScreen, UploadsScreen, FinanceScreen, ReportScreen, TeamScreen, LoginScreen, AdminScreen}
 }

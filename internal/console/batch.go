@@ -11,13 +11,13 @@ import (
 )
 
 // batchHandler is where the payouts of a table stand, and takes their code.
-var batchHandler = handler{
-	of: &batchPage, actions: []string{"confirm", "resend", "cancel"},
-	get: showBatch,
-	post: func(v *visit) (any, error) {
+var batchHandler = Handler{
+	Of: &BatchPage, Actions: []string{"confirm", "resend", "cancel"},
+	Get: showBatch,
+	Post: func(v *Visit) (any, error) {
 		err := actOnBatch(v)
 		if err == nil {
-			return afterPayment(v, v.address())
+			return AfterPayment(v, v.Address())
 		}
 		view, failed := showBatch(v)
 		if failed != nil {
@@ -30,27 +30,27 @@ var batchHandler = handler{
 // batchView is the page.
 type batchView struct {
 	Payouts   []types.Payout // on this page
-	Pager     *pager
+	Pager     *Pager
 	All       int
 	Paid      int
 	Approvals int         // rows that await approval
 	Sum       types.Money // of what was paid
-	Next      *paymentView
-	Cancel    *form // nil unless the user can cancel the rows that wait
+	Next      *PaymentView
+	Cancel    *Form // nil unless the user can cancel the rows that wait
 
 	Skipped       int // rows of the table that were not requested
 	SkippedOrders []string
 }
 
-func batch(v *visit) (types.Payouts, error) {
+func batch(v *Visit) (types.Payouts, error) {
 	rows, err := strconv.Atoi(v.FormValue("rows")) // only a hint: a submitted form reads them all
 	if err != nil || rows < 1 || rows > client.MaxBatch {
 		rows = client.MaxBatch
 	}
-	return v.merchant.BatchStands(v.Context(), v.PathValue("batch"), rows)
+	return v.Merchant.BatchStands(v.Context(), v.PathValue("batch"), rows)
 }
 
-func showBatch(v *visit) (any, error) {
+func showBatch(v *Visit) (any, error) {
 	batch, err := batch(v)
 	if err != nil {
 		return nil, err
@@ -63,14 +63,14 @@ func showBatch(v *visit) (any, error) {
 	view.Skipped, _ = strconv.Atoi(v.URL.Query().Get("skipped")) // absent if there are none
 	view.SkippedOrders = v.URL.Query()["order"]
 	next := ""
-	if len(view.Payouts) > rowsShown {
-		view.Payouts, next = view.Payouts[:rowsShown], strconv.Itoa(from+rowsShown)
+	if len(view.Payouts) > RowsShown {
+		view.Payouts, next = view.Payouts[:RowsShown], strconv.Itoa(from+RowsShown)
 	}
-	view.Pager = v.newPager(next)
+	view.Pager = v.NewPager(next)
 	var paid []types.Money
 	waits := ""
 	for i := range view.Payouts {
-		view.Payouts[i].PayeeOrigin = v.unusualOrigin(view.Payouts[i].PayeeOrigin)
+		view.Payouts[i].PayeeOrigin = v.UnusualOrigin(view.Payouts[i].PayeeOrigin)
 	}
 	for _, p := range batch.Payouts {
 		switch p.Status {
@@ -84,16 +84,16 @@ func showBatch(v *visit) (any, error) {
 			}
 		}
 	}
-	view.Paid, view.Sum = len(paid), sumAmounts(v, paid)
+	view.Paid, view.Sum = len(paid), SumAmounts(v, paid)
 	if waits != "" {
-		if view.Next, err = payment(v, waits); err != nil {
+		if view.Next, err = Payment(v, waits); err != nil {
 			return nil, err
 		}
 		view.Next.Cancel = false // the page has one button for all rows
 	}
-	mine := v.isCaller(batch.Payouts[0].RequestedBy) || v.caller.Role == string(domain.RoleOwner)
-	if mine && v.can("cancel-payout") && slices.ContainsFunc(batch.Payouts, awaitsStaff) {
-		view.Cancel = v.newForm()
+	mine := v.IsCaller(batch.Payouts[0].RequestedBy) || v.Caller.Role == string(domain.RoleOwner)
+	if mine && v.Can("cancel-payout") && slices.ContainsFunc(batch.Payouts, AwaitsStaff) {
+		view.Cancel = v.NewForm()
 	}
 	return view, nil
 }
@@ -102,7 +102,7 @@ func showBatch(v *visit) (any, error) {
 func failedFirst(all []types.Payout) []types.Payout {
 	var failed, rest []types.Payout
 	for _, p := range all {
-		onCourse := p.Status == string(domain.Paid) || slices.Contains(openStates(), p.Status)
+		onCourse := p.Status == string(domain.Paid) || slices.Contains(OpenStates(), p.Status)
 		if onCourse && p.UnpaidSince == nil {
 			rest = append(rest, p)
 		} else {
@@ -112,45 +112,45 @@ func failedFirst(all []types.Payout) []types.Payout {
 	return append(failed, rest...)
 }
 
-func actOnBatch(v *visit) error {
-	if v.action() != "cancel" {
-		_, err := actOnPayment(v, v.PostFormValue("payout"))
+func actOnBatch(v *Visit) error {
+	if v.Action() != "cancel" {
+		_, err := ActOnPayment(v, v.PostFormValue("payout"))
 		return err
 	}
 	batch, err := batch(v)
 	if err != nil {
 		return err
 	}
-	return cancelWaiting(v, batch.Payouts)
+	return CancelWaiting(v, batch.Payouts)
 }
 
 // cancelTogether cancels the payouts that share a code.
-func cancelTogether(v *visit, numbers []string) error {
+func cancelTogether(v *Visit, numbers []string) error {
 	var all []types.Payout
-	for some := range slices.Chunk(numbers, payoutsPerFilter) {
-		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
+	for some := range slices.Chunk(numbers, PayoutsPerFilter) {
+		page, err := v.Merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: PayoutsPerFilter})
 		if err != nil {
 			return err
 		}
 		all = append(all, page.Payouts...)
 	}
-	return cancelWaiting(v, all)
+	return CancelWaiting(v, all)
 }
 
 // cancelledAtOnce is what one command takes.
 const cancelledAtOnce = 200
 
-// awaitsStaff reports whether a payout still needs its code or an approval.
-func awaitsStaff(p types.Payout) bool {
+// AwaitsStaff reports whether a payout still needs its code or an approval.
+func AwaitsStaff(p types.Payout) bool {
 	return slices.Contains([]domain.PayoutState{domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval}, domain.PayoutState(p.Status))
 }
 
-// cancelWaiting cancels, once it is confirmed, those of the payouts that await their code or approval.
-func cancelWaiting(v *visit, all []types.Payout) error {
+// CancelWaiting cancels, once it is confirmed, those of the payouts that await their code or approval.
+func CancelWaiting(v *Visit, all []types.Payout) error {
 	var numbers []string
 	var amounts []types.Money
 	for _, p := range all {
-		if awaitsStaff(p) {
+		if AwaitsStaff(p) {
 			numbers, amounts = append(numbers, p.PayoutNo), append(amounts, p.Money)
 		}
 	}
@@ -158,14 +158,14 @@ func cancelWaiting(v *visit, all []types.Payout) error {
 		if slices.ContainsFunc(all, func(p types.Payout) bool { return p.Status == string(domain.Cancelled) }) {
 			return nil // the form was sent twice
 		}
-		return v.wrong("batch.cancel.late")
+		return v.Wrong("batch.cancel.late")
 	}
-	count := keyValue{v.say("batch.cancel.count"), strconv.Itoa(len(numbers)) + " / " + strconv.Itoa(len(all))}
-	if err := v.confirm(confirmation{Action: "cancel_batch", Amount: new(sumAmounts(v, amounts)), Danger: true, Facts: []keyValue{count}}); err != nil {
+	count := KeyValue{Key: v.Say("batch.cancel.count"), Value: strconv.Itoa(len(numbers)) + " / " + strconv.Itoa(len(all))}
+	if err := v.Confirm(Confirmation{Action: "cancel_batch", Amount: new(SumAmounts(v, amounts)), Danger: true, Facts: []KeyValue{count}}); err != nil {
 		return err
 	}
 	for some := range slices.Chunk(numbers, cancelledAtOnce) {
-		if _, err := v.merchant.CancelWith(v.Context(), some[0], some[1:], "", v.key(some[0])); err != nil {
+		if _, err := v.Merchant.CancelWith(v.Context(), some[0], some[1:], "", v.Key(some[0])); err != nil {
 			return err
 		}
 	}

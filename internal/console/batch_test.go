@@ -11,17 +11,17 @@ import (
 func TestBatchIsCancelledInOneStep(t *testing.T) {
 	t.Parallel()
 	for _, fromPayout := range []bool{false, true} {
-		s := newSite(t)
-		amy := s.as(apitest.Agent)
+		s := NewSite(t)
+		amy := s.BrowserAs(apitest.Agent)
 		const table = "o1,4,activity\no2,5,activity\no3,6,activity"
-		page := amy.pressOn(amy.act(Root+"/several", "judge", "table", table), "ask")
+		page := amy.PressOn(amy.Act(Root+"/several", "judge", "table", table), "ask")
 		if fromPayout {
-			page = amy.get(payoutAddress(listed(amy.get(Root + "/records"))[0]))
+			page = amy.Get(PayoutAddress(Listed(amy.Get(Root + "/records"))[0]))
 		}
-		question := amy.pressOn(page, "cancel")
-		question.has(t, "¥15.00")
-		amy.confirmed(question).lacks(t, `value="cancel"`)
-		if all := listed(amy.get(Root + "/records?status=CANCELLED")); len(all) != 3 {
+		question := amy.PressOn(page, "cancel")
+		question.Has(t, "¥15.00")
+		amy.Confirmed(question).Lacks(t, `value="cancel"`)
+		if all := Listed(amy.Get(Root + "/records?status=CANCELLED")); len(all) != 3 {
 			t.Errorf("only %v are cancelled", all)
 		}
 	}
@@ -29,11 +29,11 @@ func TestBatchIsCancelledInOneStep(t *testing.T) {
 
 func TestBatchPreviewSaysWhatAnOrderHasHad(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.pay("o1", "9.90")
-	amy := s.as(apitest.Agent)
-	amy.act(Root+"/several", "judge", "table", "o2,5,activity\no1,4,activity").has(t, english("todo.other_payouts", "money", "¥9.90"))
-	amy.act(Root+"/several", "judge", "table", "o2,5,activity").lacks(t, english("several.paid.count"))
+	s := NewSite(t)
+	s.Pay("o1", "9.90")
+	amy := s.BrowserAs(apitest.Agent)
+	amy.Act(Root+"/several", "judge", "table", "o2,5,activity\no1,4,activity").Has(t, English("todo.other_payouts", "money", "¥9.90"))
+	amy.Act(Root+"/several", "judge", "table", "o2,5,activity").Lacks(t, English("several.paid.count"))
 }
 
 func TestBatchResultBeginsWithFailures(t *testing.T) {
@@ -49,14 +49,14 @@ func TestBatchResultBeginsWithFailures(t *testing.T) {
 
 func TestBatchPreviewNamesTheCause(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	facts := types.OrderFacts{State: "completed", Customer: "lily", Payee: "bank:6200000000000021, Lin Mei", Total: apitest.CNY("800.00")}
-	s.must(nil, s.platform().PutOrder(t.Context(), "paid", facts))
-	s.send(types.PayoutRequest{OrderNo: "paid", Money: apitest.CNY("5.00"), Reason: "shipping"}, "PAID")
-	s.addOrderWithoutAccount("known", "noah")
+	s.Must(nil, s.Platform().PutOrder(t.Context(), "paid", facts))
+	s.Send(types.PayoutRequest{OrderNo: "paid", Money: apitest.CNY("5.00"), Reason: "shipping"}, "PAID")
+	s.AddOrderWithoutAccount("known", "noah")
 	for order, want := range map[string]string{
-		"9999": english("several.unknown", "order", "9999"), "known": english("several.account"), "paid": "amy paid ¥5.00",
+		"9999": English("several.unknown", "order", "9999"), "known": English("several.account"), "paid": "amy paid ¥5.00",
 	} {
-		s.amy.act(Root+"/several", "judge", "table", order+",5,shipping").has(t, want)
+		s.Amy.Act(Root+"/several", "judge", "table", order+",5,shipping").Has(t, want)
 	}
 }

@@ -35,14 +35,14 @@ func TestBig(t *testing.T) {
 	}
 	t.Parallel()
 	pages, calls := bigShop(t)
-	if all := pages["all that has changed"]().html; !strings.Contains(all, fragment("past.more")) || !strings.Contains(all, `<th scope="row" class="whole">`+heading("column.available")+"</th>") {
+	if all := pages["all that has changed"]().HTML; !strings.Contains(all, Fragment("past.more")) || !strings.Contains(all, `<th scope="row" class="whole">`+Heading("column.available")+"</th>") {
 		t.Errorf("the changes begin with what is no use, or end without a word: %s", all)
 	}
 	for name, ask := range pages {
 		ask() // the first visit may fill caches
 		calls.Store(0)
-		if got := ask(); got.status != http.StatusOK || len(got.html) > maxPage || calls.Load() > mostCalls {
-			t.Errorf("%s: %d with %d bytes and %d calls: %.2000s", name, got.status, len(got.html), calls.Load(), got.html)
+		if got := ask(); got.Status != http.StatusOK || len(got.HTML) > MaxPage || calls.Load() > mostCalls {
+			t.Errorf("%s: %d with %d bytes and %d calls: %.2000s", name, got.Status, len(got.HTML), calls.Load(), got.HTML)
 		}
 	}
 }
@@ -54,8 +54,8 @@ func BenchmarkBig(b *testing.B) {
 	for _, name := range slices.Sorted(maps.Keys(pages)) {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				if got := pages[name](); got.status != http.StatusOK {
-					b.Fatalf("status %d", got.status)
+				if got := pages[name](); got.Status != http.StatusOK {
+					b.Fatalf("status %d", got.Status)
 				}
 			}
 		})
@@ -63,7 +63,7 @@ func BenchmarkBig(b *testing.B) {
 }
 
 // bigShop returns the pages of a shop with many payouts, and a counter of calls to the API.
-func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
+func bigShop(t testing.TB) (map[string]func() Shown, *atomic.Int64) {
 	payouts, full := fewPayouts, os.Getenv("AMENDS_TEST_PAYOUTS")
 	if full != "" {
 		var err error
@@ -72,7 +72,7 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 		}
 	}
 	var calls atomic.Int64
-	s := newSiteWith(t, nil, func(o *Options) {
+	s := NewSiteWith(t, nil, func(o *Options) {
 		api := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			calls.Add(1)
@@ -81,8 +81,8 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 	})
 	before := clocktest.Now()
 	last := fill(s, payouts)
-	amy, boss, market := s.as(apitest.Agent), s.as(apitest.Owner), s.as(apitest.Platform)
-	market.get("/console/more?merchant=m1")
+	amy, boss, market := s.BrowserAs(apitest.Agent), s.BrowserAs(apitest.Owner), s.BrowserAs(apitest.Platform)
+	market.Get("/console/more?merchant=m1")
 	// rows is a table with as many as there may be, and asks for each.
 	rows := func(of func(i int) string) string {
 		var b strings.Builder
@@ -91,11 +91,11 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 		}
 		return b.String()
 	}
-	judge := func(b *browser, text string) func() shown {
-		return func() shown { return b.post("/console/several", "do", "judge", "merchant", "m1", "table", text) }
+	judge := func(b *Browser, text string) func() Shown {
+		return func() Shown { return b.Post("/console/several", "do", "judge", "merchant", "m1", "table", text) }
 	}
-	get := func(b *browser, path string) func() shown { return func() shown { return b.get(path) } }
-	pages := map[string]func() shown{
+	get := func(b *Browser, path string) func() Shown { return func() Shown { return b.Get(path) } }
+	pages := map[string]func() Shown{
 		"a table that is right": judge(boss, rows(func(i int) string { return fmt.Sprintf("new-%d,1.00,shipping", i) })),
 		"a table that is wrong": judge(boss, rows(func(i int) string { return fmt.Sprintf("new-%d,900000.00,shipping", i) })),
 		"a batch":               get(boss, "/console/several/batch-0?rows=1000"),
@@ -114,11 +114,11 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 		"the last agents":       get(boss, "/console/team?cursor=agent-099"),
 		"an agent":              get(boss, "/console/team/amy"),
 	}
-	for _, p := range allPages() {
-		if !strings.Contains(p.path, "{") {
-			for role, b := range map[string]*browser{"owner": boss, "agent": amy, "platform": market} {
-				if seenBy(role, &p) {
-					pages[p.path+" of "+role] = get(b, "/console"+p.path)
+	for _, p := range AllPages() {
+		if !strings.Contains(p.Path, "{") {
+			for role, b := range map[string]*Browser{"owner": boss, "agent": amy, "platform": market} {
+				if SeenBy(role, &p) {
+					pages[p.Path+" of "+role] = get(b, "/console"+p.Path)
 				}
 			}
 		}
@@ -128,18 +128,18 @@ func bigShop(t testing.TB) (map[string]func() shown, *atomic.Int64) {
 
 // fill makes a shop with so many payouts that are paid, and more agents and more that
 // waits than one page has. It returns a payout.
-func fill(s *site, payouts int) string {
-	s.t.Helper()
+func fill(s *Site, payouts int) string {
+	s.T.Helper()
 	must := func(err error) {
-		s.t.Helper()
+		s.T.Helper()
 		if err != nil {
 			if p, ok := errors.AsType[*types.Problem](err); ok {
-				s.t.Log(p.Detail, p.Errors)
+				s.T.Log(p.Detail, p.Errors)
 			}
-			s.t.Fatal(err)
+			s.T.Fatal(err)
 		}
 	}
-	ctx, market, boss := s.t.Context(), s.As(apitest.Platform), s.As(apitest.Owner).Merchant("m1")
+	ctx, market, boss := s.T.Context(), s.As(apitest.Platform), s.As(apitest.Owner).Merchant("m1")
 	// No limit stands in the way of a million.
 	p := testpolicy.Plain("CNY")
 	p.OrderRequired, p.OrderCountMax, p.OrderPercentMax, p.ApprovalPercent, p.ApprovalFloor, p.DuplicateMinutes = false, 0, nil, nil, nil, 0
@@ -188,7 +188,7 @@ func fill(s *site, payouts int) string {
 				return answers.Value[n-1], answers.Position
 			}
 			if p := answers.Value[i].Problem; !p.Retryable {
-				s.t.Fatalf("row %d of %s: %s", answers.Value[i].Row, key, p.Detail)
+				s.T.Fatalf("row %d of %s: %s", answers.Value[i].Row, key, p.Detail)
 			}
 			time.Sleep(100 * time.Millisecond) // it is busy, and says so
 		}
@@ -208,7 +208,7 @@ func fill(s *site, payouts int) string {
 			}
 		}
 		if time.Now().After(deadline) {
-			s.t.Fatalf("%d payouts are still open, %v", about.OpenPayouts, err)
+			s.T.Fatalf("%d payouts are still open, %v", about.OpenPayouts, err)
 		}
 	}
 	return last.PayoutNo

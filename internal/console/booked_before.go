@@ -12,13 +12,13 @@ import (
 // checkBooked returns the error of a command that books a reference, or one that says that an earlier entry has
 // the reference: the API then repeats that entry's response, and books nothing. A form that is sent twice
 // gets the response to its own entry, and has succeeded.
-func checkBooked(v *visit, answer client.Answer[types.Changed], err error) error {
+func checkBooked(v *Visit, answer client.Answer[types.Changed], err error) error {
 	if err != nil || !answer.Replayed || len(answer.Value.Events) == 0 {
 		return err
 	}
-	own, _ := commandid.Of(nil, domain.MerchantStream(v.merchant.ID()), answer.Key)
+	own, _ := commandid.Of(nil, domain.MerchantStream(v.Merchant.ID()), answer.Key)
 	if answer.Value.Events[0].ID == own.String() {
 		return nil
 	}
-	return v.wrongField("reference", "wallet.booked_before", "day", answer.Value.EffectiveAt.In(v.zone).Format(time.DateOnly))
+	return v.WrongField("reference", "wallet.booked_before", "day", answer.Value.EffectiveAt.In(v.Zone).Format(time.DateOnly))
 }

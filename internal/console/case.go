@@ -13,30 +13,30 @@ import (
 )
 
 // caseHandler is one dispute case: what the ledger proves, what each side says, the attachments and the outcome.
-var caseHandler = handler{
-	of:      &casePage,
-	actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest", "rest_elsewhere"},
-	get:     showCase,
-	post:    func(v *visit) (any, error) { return orShow(v, showCase)(actOnCase(v)) },
+var caseHandler = Handler{
+	Of:      &CasePage,
+	Actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest", "rest_elsewhere"},
+	Get:     showCase,
+	Post:    func(v *Visit) (any, error) { return OrShow(v, showCase)(actOnCase(v)) },
 }
 
 // caseDocumentHandler is a printable document of a case: "file" or "copy".
-var caseDocumentHandler = handler{
-	of: &caseDocumentPage,
-	get: func(v *visit) (any, error) {
+var caseDocumentHandler = Handler{
+	Of: &CaseDocumentPage,
+	Get: func(v *Visit) (any, error) {
 		forCustomer, known := map[string]bool{"file": false, "copy": true}[v.PathValue("document")]
 		if !known {
 			return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 		}
-		document, err := v.merchant.DisputeDocument(v.Context(), v.caseID(), forCustomer)
+		document, err := v.Merchant.DisputeDocument(v.Context(), v.CaseID(), forCustomer)
 		if err != nil {
 			return nil, err
 		}
-		h := v.w.Header()
+		h := v.Writer.Header()
 		h.Set("Content-Type", "text/html; charset=utf-8")
 		h.Set("Content-Security-Policy", documentPolicy)
-		_, _ = v.w.Write(document) // the browser reports a broken response
-		return answered{}, nil
+		_, _ = v.Writer.Write(document) // the browser reports a broken response
+		return Answered{}, nil
 	},
 }
 
@@ -44,11 +44,11 @@ var caseDocumentHandler = handler{
 const documentPolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
 
 type caseView struct {
-	caseRow
-	Form     *form
+	CaseRow
+	Form     *Form
 	Replay   *narrative.View
-	Files    *attachmentsView
-	Resolved *moment
+	Files    *AttachmentsView
+	Resolved *Moment
 
 	Complaints     []caseEntry
 	History        []caseEntry // everything else
@@ -56,20 +56,20 @@ type caseView struct {
 	Requester      string
 	ResolvedByName string
 
-	Later     []recordRow // the order's payouts after the disputed one, newest first
+	Later     []RecordRow // the order's payouts after the disputed one, newest first
 	Suggested string      // the newest that was paid for the case
-	Paid      []recordRow // those among them that can be linked as the follow-up
+	Paid      []RecordRow // those among them that can be linked as the follow-up
 	Unlinked  string      // the newest that was requested during the case, and is paid or may still be
 	PayLater  string      // address of the form for a follow-up
 	Instead   string      // the payout that had replaced the disputed one before the complaint about its arrival
 
-	Resend    *earlierPayout // Unlinked, if that takes the place of the disputed payout
+	Resend    *EarlierPayout // Unlinked, if that takes the place of the disputed payout
 	Waiting   *waitingResend
 	Goods     string
 	Missing   *types.Money // of a rest that is owed, apart from what a payout stands for
 	Elsewhere *restElsewhere
 	Question  caseQuestion
-	Requested *moment
+	Requested *Moment
 	NoteBy    string
 
 	CustomerReads bool // replies reach the customer, on their claim page
@@ -80,53 +80,54 @@ type caseView struct {
 
 type caseEntry struct {
 	types.DisputeEntry
-	When *moment
+	When *Moment
 	Who  string
 }
 
-func (c *caseView) title(v *visit) string { return v.say("case.of", "no", c.number()) }
+func (c *caseView) PageTitle(v *Visit) string { return v.Say("case.of", "no", c.ShownNumber()) }
 
-func (c *caseView) number() string { return c.Dispute.Dispute }
+func (c *caseView) ShownNumber() string { return c.Dispute.Dispute }
 
 // Repayers are the choices of the recovery form.
 func (*caseView) Repayers() []string { return domain.Repayers() }
 
-func (v *visit) caseID() string { return strings.ToUpper(v.PathValue("case")) }
+// CaseID is the case that the address names, or "".
+func (v *Visit) CaseID() string { return strings.ToUpper(v.PathValue("case")) }
 
-func showCase(v *visit) (any, error) {
-	d, err := v.merchant.Dispute(v.Context(), v.caseID())
+func showCase(v *Visit) (any, error) {
+	d, err := v.Merchant.Dispute(v.Context(), v.CaseID())
 	if err != nil {
 		return nil, err
 	}
 	open := d.State == "open"
 	view := &caseView{
-		caseRow: newCaseRow(v, d.Dispute), Form: v.newForm(), Resolved: v.at(d.ResolvedAt), ResolvedByName: who(v, d.ResolvedBy),
-		Reply: open && v.can("reply-to-dispute"), ForCustomer: speaksForCustomers(v), Evidence: v.open(&evidencePage), Print: v.can("get-dispute-document"),
-		Recover: v.caller.Role == string(domain.RolePlatform) && d.PayoutStatus == string(domain.Paid),
+		CaseRow: NewCaseRow(v, d.Dispute), Form: v.NewForm(), Resolved: v.At(d.ResolvedAt), ResolvedByName: Who(v, d.ResolvedBy),
+		Reply: open && v.Can("reply-to-dispute"), ForCustomer: SpeaksForCustomers(v), Evidence: v.Open(&EvidencePage), Print: v.Can("get-dispute-document"),
+		Recover: v.Caller.Role == string(domain.RolePlatform) && d.PayoutStatus == string(domain.Paid),
 	}
 	for _, e := range d.History {
-		entry := caseEntry{e, v.at(&e.At), who(v, e.By)}
+		entry := caseEntry{e, v.At(&e.At), Who(v, e.By)}
 		if e.Type == "opened" || e.Type == "joined" {
 			view.Complaints = append(view.Complaints, entry)
 		} else {
 			view.History = append(view.History, entry)
 		}
 	}
-	if view.Payout, err = v.merchant.Payout(v.Context(), d.PayoutNo); err != nil {
+	if view.Payout, err = v.Merchant.Payout(v.Context(), d.PayoutNo); err != nil {
 		return nil, err
 	}
-	view.Payout.PayeeOrigin = v.unusualOrigin(view.Payout.PayeeOrigin)
-	view.Requester, view.Goods = requester(v, &view.Payout), goodsOf(v, &view.Payout)
-	if view.Replay, err = replayOf(v, d.PayoutNo); err != nil {
+	view.Payout.PayeeOrigin = v.UnusualOrigin(view.Payout.PayeeOrigin)
+	view.Requester, view.Goods = Requester(v, &view.Payout), GoodsOf(v, &view.Payout)
+	if view.Replay, err = ReplayOf(v, d.PayoutNo); err != nil {
 		return nil, err
 	}
-	if view.Files, err = attachments(v, d.PayoutNo, d.Dispute.Dispute, open); err != nil {
+	if view.Files, err = Attachments(v, d.PayoutNo, d.Dispute.Dispute, open); err != nil {
 		return nil, err
 	}
-	if owed := view.Payout.Owed; owed != nil && owed.Dispute == view.number() {
+	if owed := view.Payout.Owed; owed != nil && owed.Dispute == view.ShownNumber() {
 		view.Missing = owed.Rest
 	}
-	view.CloseRest = d.RestOwed && mayCloseRest(v)
+	view.CloseRest = d.RestOwed && MayCloseRest(v)
 	if view.CloseRest {
 		if view.Elsewhere, err = newRestElsewhere(v, &d.Dispute); err != nil {
 			return nil, err
@@ -144,7 +145,7 @@ func showCase(v *visit) (any, error) {
 	if settled {
 		view.PayLater = ""
 	}
-	view.Question, view.Requested, view.NoteBy = view.question(v), v.at(view.Payout.RequestedAt), noteAuthor(v, &view.Payout)
+	view.Question, view.Requested, view.NoteBy = view.question(v), v.At(view.Payout.RequestedAt), NoteAuthor(v, &view.Payout)
 	view.CustomerReads = d.CustomerIsParty && view.Payout.Claim != ""
 	return view, err
 }
@@ -155,7 +156,7 @@ func leavesUnderpaid(kind, outcome, followUp string) bool {
 }
 
 // followUpAddress is the Pay form with the disputed payout's reason and what is missing, unless a payout for that is under way.
-func (c *caseView) followUpAddress(v *visit) string {
+func (c *caseView) followUpAddress(v *Visit) string {
 	var amount *types.Money
 	switch {
 	case c.RestOwed:
@@ -166,15 +167,15 @@ func (c *caseView) followUpAddress(v *visit) string {
 	case isAboutArrival(&c.Dispute):
 		amount = &c.Money
 	}
-	return followUpForm(v, c.OrderNo, c.number(), c.Payout.Reason, amount)
+	return FollowUpForm(v, c.OrderNo, c.ShownNumber(), c.Payout.Reason, amount)
 }
 
-func (c *caseView) addFollowUps(v *visit) error {
-	later, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: c.OrderNo}, client.Page{Limit: recordsShown})
+func (c *caseView) addFollowUps(v *Visit) error {
+	later, err := v.Merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: c.OrderNo}, client.Page{Limit: RecordsShown})
 	if err != nil {
 		return err
 	}
-	for _, row := range recordRows(v, later.Payouts) {
+	for _, row := range RecordRows(v, later.Payouts) {
 		if row.PayoutNo == c.PayoutNo {
 			break
 		}
@@ -182,7 +183,7 @@ func (c *caseView) addFollowUps(v *visit) error {
 		if c.Unlinked == "" && !row.RequestedAt.Before(c.OpenedAt) && state != domain.Refused && state != domain.Returned && !state.GaveBack() {
 			c.Unlinked = row.PayoutNo
 			if isAboutArrival(&c.Dispute) && sharesPromise(&row.Payout, c.PayoutNo) {
-				c.Resend = &earlierPayout{recordRow: row}
+				c.Resend = &EarlierPayout{RecordRow: row}
 			}
 		}
 		if c.Later = append(c.Later, row); row.Status != string(domain.Paid) {
@@ -209,16 +210,16 @@ func (c *caseView) addFollowUps(v *visit) error {
 
 // followsUp reports whether a payout was requested because of a disputed one. Any other may be a second
 // compensation, and linking that would end the debt.
-func followsUp(v *visit, p *types.Payout, d *types.Dispute) (follows bool, err error) {
+func followsUp(v *Visit, p *types.Payout, d *types.Dispute) (follows bool, err error) {
 	disputed := d.PayoutNo
 	if sharesPromise(p, disputed) {
 		return true, nil
 	}
-	wouldEndDebt := isAboutArrival(d) && lessThan(d.Money, p.Money, domain.Currency(d.Money.Currency))
-	if wouldEndDebt || !v.can("list-payout-events") {
+	wouldEndDebt := isAboutArrival(d) && LessThan(d.Money, p.Money, domain.Currency(d.Money.Currency))
+	if wouldEndDebt || !v.Can("list-payout-events") {
 		return false, nil
 	}
-	err = eachEvent(v, p.PayoutNo, func(event domain.Event) {
+	err = EachEvent(v, p.PayoutNo, func(event domain.Event) {
 		if requested, ok := event.(domain.PayoutRequested); ok {
 			follows = requested.Earlier == disputed
 		}
@@ -234,27 +235,27 @@ func isAboutArrival(d *types.Dispute) bool {
 	return d.Kind == domain.DisputeNotReceived || d.Kind == domain.DisputeWrongPayee
 }
 
-func actOnCase(v *visit) (any, error) {
-	d, err := v.merchant.Dispute(v.Context(), v.caseID())
+func actOnCase(v *Visit) (any, error) {
+	d, err := v.Merchant.Dispute(v.Context(), v.CaseID())
 	if err != nil {
 		return nil, err
 	}
-	switch id := d.Dispute.Dispute; v.action() {
+	switch id := d.Dispute.Dispute; v.Action() {
 	case "reply":
-		reply := types.DisputeReply{Text: v.text("text"), Side: v.text("side"), Internal: v.text("internal") != ""}
+		reply := types.DisputeReply{Text: v.Text("text"), Side: v.Text("side"), Internal: v.Text("internal") != ""}
 		if reply.Text == "" {
-			return nil, v.wrongField("text", "case.text.missing")
+			return nil, v.WrongField("text", "case.text.missing")
 		}
 		if reply.Internal && reply.Side == domain.SideCustomer {
-			return nil, v.wrongField("internal", "case.reply.internal.customer")
+			return nil, v.WrongField("internal", "case.reply.internal.customer")
 		}
-		isNote := v.text("note") != "" && reply.Side != domain.SideCustomer
+		isNote := v.Text("note") != "" && reply.Side != domain.SideCustomer
 		reply.Internal = reply.Internal || isNote
-		speaker := v.merchant
+		speaker := v.Merchant
 		if reply.Side != domain.SideCustomer {
 			speaker = asShop(v)
 		}
-		_, err = speaker.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.key("reply"))
+		_, err = speaker.ReplyToDispute(v.Context(), d.PayoutNo, id, reply, v.Key("reply"))
 	case "close_rest":
 		err = closeRest(v, &d.Dispute)
 	case "rest_elsewhere":
@@ -262,18 +263,18 @@ func actOnCase(v *visit) (any, error) {
 	case answerUphold, answerDismiss, answerStranger:
 		return answerCase(v, &d.Dispute)
 	default:
-		return actOnAttachments(v, d.PayoutNo, id)
+		return ActOnAttachments(v, d.PayoutNo, id)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(v.URL.Path)
+	return v.GoTo(v.URL.Path)
 }
 
 // asShop is the API as the owner, if the person is that too. Customers know the shop, and no platform.
-func asShop(v *visit) client.Merchant {
-	if v.owner == nil {
-		return v.merchant
+func asShop(v *Visit) client.Merchant {
+	if v.Owner == nil {
+		return v.Merchant
 	}
-	return v.owner.Merchant(v.merchant.ID())
+	return v.Owner.Merchant(v.Merchant.ID())
 }

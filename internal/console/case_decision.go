@@ -10,9 +10,9 @@ import (
 )
 
 // answerCase resolves a case, and approves its waiting resend if the pressed button said so.
-func answerCase(v *visit, d *types.Dispute) (_ any, err error) {
-	view, action := &caseView{caseRow: newCaseRow(v, *d)}, v.action()
-	if view.Payout, err = v.merchant.Payout(v.Context(), d.PayoutNo); err != nil {
+func answerCase(v *Visit, d *types.Dispute) (_ any, err error) {
+	view, action := &caseView{CaseRow: NewCaseRow(v, *d)}, v.Action()
+	if view.Payout, err = v.Merchant.Payout(v.Context(), d.PayoutNo); err != nil {
 		return nil, err
 	}
 	if d.OrderNo != "" {
@@ -24,9 +24,9 @@ func answerCase(v *visit, d *types.Dispute) (_ any, err error) {
 	asShown := view.Waiting != nil && view.Waiting.Shown() == shown
 	switch {
 	case open && shown != "" && !asShown:
-		return nil, v.wrong("case.resend.changed")
+		return nil, v.Wrong("case.resend.changed")
 	case open && action == answerStranger && !isAboutArrival(d):
-		return nil, v.wrong("problem.action")
+		return nil, v.Wrong("problem.action")
 	}
 	end, err := view.resolution(v)
 	if err != nil {
@@ -37,81 +37,81 @@ func answerCase(v *visit, d *types.Dispute) (_ any, err error) {
 		return nil, err
 	}
 	if open && action == answerStranger {
-		if _, err := asShop(v).Contest(v.Context(), d.PayoutNo, types.DisputeOpen{Kind: domain.DisputeWrongPayee}, v.key("stranger")); err != nil {
+		if _, err := asShop(v).Contest(v.Context(), d.PayoutNo, types.DisputeOpen{Kind: domain.DisputeWrongPayee}, v.Key("stranger")); err != nil {
 			return nil, err
 		}
 	}
-	if _, err := resolver(v, d, &end).ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.key("resolve")); err != nil {
+	if _, err := resolver(v, d, &end).ResolveDispute(v.Context(), d.PayoutNo, d.Dispute, end, v.Key("resolve")); err != nil {
 		return nil, err
 	}
 	if !pays {
-		return v.goTo(v.URL.Path)
+		return v.GoTo(v.URL.Path)
 	}
 	resend := view.Waiting
-	if _, err := decider(v, resend.PayoutNo).ApproveFigures(v.Context(), resend.PayoutNo, resend.Waiting.Figures, "", v.key("approve")); err != nil {
+	if _, err := Decider(v, resend.PayoutNo).ApproveFigures(v.Context(), resend.PayoutNo, resend.Waiting.Figures, "", v.Key("approve")); err != nil {
 		return nil, err
 	}
-	return v.goTo(payoutAddress(resend.PayoutNo))
+	return v.GoTo(PayoutAddress(resend.PayoutNo))
 }
 
 // confirmMoney asks before an answer pays the waiting resend or books a recovery. Any other takes effect at once.
-func (view *caseView) confirmMoney(v *visit, end *types.DisputeResolve, pays bool) error {
+func (view *caseView) confirmMoney(v *Visit, end *types.DisputeResolve, pays bool) error {
 	if !pays && end.Recovered == nil {
 		return nil
 	}
-	answer := view.answer(v, v.action())
-	disputed, _ := showMoney(view.Money) // the API wrote it
-	c := confirmation{Facts: []keyValue{
-		{v.say("case.answer"), v.say(view.answerKey(v.action()))},
-		{v.say("case.disputed"), disputed + " · " + explain.Label(v.lang, explain.State, view.PayoutStatus)},
-		v.entered("case.reason", "reason"), v.entered("case.note", "why"),
+	answer := view.answer(v, v.Action())
+	disputed, _ := ShowMoney(view.Money) // the API wrote it
+	c := Confirmation{Facts: []KeyValue{
+		{Key: v.Say("case.answer"), Value: v.Say(view.answerKey(v.Action()))},
+		{Key: v.Say("case.disputed"), Value: disputed + " · " + explain.Label(v.Lang, explain.State, view.PayoutStatus)},
+		v.Entered("case.reason", "reason"), v.Entered("case.note", "why"),
 	}}
 	if end.Recovered == nil {
 		c.Action, c.Warning, c.Danger = "pay_again", answer.Next, true
-		return confirmPayout(v, view.Waiting.PayoutNo, c)
+		return ConfirmPayout(v, view.Waiting.PayoutNo, c)
 	}
 	c.Action, c.Amount = "recover", end.Recovered
-	c.Facts = append(c.Facts, v.entered("case.follow_up", "follow_up"),
-		keyValue{v.say("case.repaid_by"), explain.Label(v.lang, "repayer", end.RepaidBy)}, v.entered("case.bank_reference", "bank_reference"))
+	c.Facts = append(c.Facts, v.Entered("case.follow_up", "follow_up"),
+		KeyValue{Key: v.Say("case.repaid_by"), Value: explain.Label(v.Lang, "repayer", end.RepaidBy)}, v.Entered("case.bank_reference", "bank_reference"))
 	if pays {
 		c.Warning = answer.Label + " · " + answer.Next
 	}
-	return confirmPayout(v, view.PayoutNo, c)
+	return ConfirmPayout(v, view.PayoutNo, c)
 }
 
 // resolver is the owner, if the person is that too and need not be the administrator.
-func resolver(v *visit, d *types.Dispute, end *types.DisputeResolve) client.Merchant {
+func resolver(v *Visit, d *types.Dispute, end *types.DisputeResolve) client.Merchant {
 	outside := d.CustomerIsParty || d.Side != domain.SideMerchant
 	if outside || end.Recovered != nil {
-		return v.merchant
+		return v.Merchant
 	}
 	return asShop(v)
 }
 
 // resolution reads the outcome from the form. It needs the follow-ups.
-func (view *caseView) resolution(v *visit) (end types.DisputeResolve, err error) {
-	d, answer := &view.Dispute, v.say(view.answerKey(v.action()))
+func (view *caseView) resolution(v *Visit) (end types.DisputeResolve, err error) {
+	d, answer := &view.Dispute, v.Say(view.answerKey(v.Action()))
 	end = types.DisputeResolve{
-		Outcome: domain.DisputeUpheld, Reason: cmp.Or(v.text("reason"), answer), Why: v.text("why"), FollowUp: v.text("follow_up"),
-		RepaidBy: v.text("repaid_by"), BankReference: v.text("bank_reference"),
+		Outcome: domain.DisputeUpheld, Reason: cmp.Or(v.Text("reason"), answer), Why: v.Text("why"), FollowUp: v.Text("follow_up"),
+		RepaidBy: v.Text("repaid_by"), BankReference: v.Text("bank_reference"),
 	}
-	if end.Recovered, err = optionalMoney(v, "recovered"); err != nil {
+	if end.Recovered, err = OptionalMoney(v, "recovered"); err != nil {
 		return end, err
 	}
-	dismiss := v.action() == answerDismiss
+	dismiss := v.Action() == answerDismiss
 	switch {
 	case dismiss && end.Recovered != nil:
-		return end, v.wrongField("recovered", "record.recovered.dismissed")
+		return end, v.WrongField("recovered", "record.recovered.dismissed")
 	case end.Recovered == nil && end.RepaidBy+end.BankReference != "":
-		return end, v.wrongField("recovered", "record.recovered.missing")
+		return end, v.WrongField("recovered", "record.recovered.missing")
 	case dismiss && isAboutArrival(d): // its button says what becomes of a follow-up
 		end.Outcome, end.FollowUp = domain.DisputeDismissed, domain.NoFollowUp
 	case dismiss && end.FollowUp != "":
-		return end, v.wrongField("follow_up", "case.follow_up.dismissed")
+		return end, v.WrongField("follow_up", "case.follow_up.dismissed")
 	case dismiss:
 		end.Outcome = domain.DisputeDismissed
 	}
-	if end.FollowUp == "" && v.text("without_follow_up") != "" {
+	if end.FollowUp == "" && v.Text("without_follow_up") != "" {
 		end.FollowUp = domain.NoFollowUp
 	}
 	if d.State == "open" { // otherwise the form was sent twice, or the ledger refuses it
@@ -122,28 +122,28 @@ func (view *caseView) resolution(v *visit) (end types.DisputeResolve, err error)
 
 // underpaidWarning points out a payout from before the complaint. The ledger does not count that
 // towards the rest, because only a person knows whether the customer had seen it.
-func (view *caseView) underpaidWarning(v *visit) string {
+func (view *caseView) underpaidWarning(v *Visit) string {
 	for _, later := range view.Paid {
 		if later.RequestedAt.Before(view.OpenedAt) {
-			money, _ := showMoney(later.Money) // the API wrote it
-			return v.say("case.underpaid.paid", "money", money)
+			money, _ := ShowMoney(later.Money) // the API wrote it
+			return v.Say("case.underpaid.paid", "money", money)
 		}
 	}
 	return ""
 }
 
 // checkRecovery refuses more than can still be recovered, before the person is asked to confirm it.
-func checkRecovery(v *visit, d *types.Dispute, recovered *types.Money) error {
+func checkRecovery(v *Visit, d *types.Dispute, recovered *types.Money) error {
 	if recovered == nil {
 		return nil
 	}
 	currency := domain.Currency(d.Money.Currency)
 	units := func(m *types.Money) int64 {
-		parsed, _ := domain.ParseMoney(amountOf(m), currency) // no amount is zero
+		parsed, _ := domain.ParseMoney(AmountOf(m), currency) // no amount is zero
 		return parsed.Minor
 	}
 	left := units(&d.Money)
-	for earlier, err := range v.merchant.Disputes(v.Context(), client.DisputeFilter{Payout: d.PayoutNo}) {
+	for earlier, err := range v.Merchant.Disputes(v.Context(), client.DisputeFilter{Payout: d.PayoutNo}) {
 		if err != nil {
 			return err
 		}
@@ -152,14 +152,14 @@ func checkRecovery(v *visit, d *types.Dispute, recovered *types.Money) error {
 	if units(recovered) <= left {
 		return nil
 	}
-	most, _ := showMoney(minor(left, currency)) // it fails only for other types
-	return v.wrongField("recovered", "record.recovered.excess", "amount", most)
+	most, _ := ShowMoney(Minor(left, currency)) // it fails only for other types
+	return v.WrongField("recovered", "record.recovered.excess", "amount", most)
 }
 
 // checkFollowUp makes the person decide about a payout that was requested during the case.
-func (view *caseView) checkFollowUp(v *visit, followUp string) error {
+func (view *caseView) checkFollowUp(v *Visit, followUp string) error {
 	if followUp == "" && view.Unlinked != "" {
-		return v.wrong("case.follow_up.overlooked", "no", view.Unlinked)
+		return v.Wrong("case.follow_up.overlooked", "no", view.Unlinked)
 	}
 	return nil
 }

@@ -33,7 +33,7 @@ type caseAnswer struct {
 // questionKey names the texts of the question.
 func (c *caseView) questionKey() string {
 	key := "case.ask." + c.Kind
-	if c.PayoutStatus != string(domain.Paid) || !hasText(key) { // no money is with anybody
+	if c.PayoutStatus != string(domain.Paid) || !HasText(key) { // no money is with anybody
 		return "case.ask." + domain.DisputeOther
 	}
 	return key
@@ -52,44 +52,44 @@ func (c *caseView) mayBeStranger() bool {
 	return c.questionKey() == "case.ask."+domain.DisputeNotReceived && c.Instead == ""
 }
 
-func (c *caseView) answer(v *visit, action string) caseAnswer {
+func (c *caseView) answer(v *Visit, action string) caseAnswer {
 	key := c.answerKey(action)
-	a := caseAnswer{Action: action, Label: v.say(key), Next: v.say("case.ask.dismiss.next"), Pays: c.approves(action)}
+	a := caseAnswer{Action: action, Label: v.Say(key), Next: v.Say("case.ask.dismiss.next"), Pays: c.approves(action)}
 	if action != answerDismiss {
-		a.Next = v.say(key + ".next")
+		a.Next = v.Say(key + ".next")
 	}
 	if action == answerUphold && c.Kind == domain.DisputeUnderpaid {
 		a.Next = cmp.Or(c.paidInFull(v), c.underpaidWarning(v), a.Next)
 	}
 	resend := c.Resend
 	if c.Waiting != nil {
-		resend = &earlierPayout{recordRow: recordRow{Payout: c.Waiting.Payout}}
+		resend = &EarlierPayout{RecordRow: RecordRow{Payout: c.Waiting.Payout}}
 	}
 	if resend == nil {
 		return a
 	}
-	money, _ := showMoney(resend.Money) // the API wrote both
-	disputed, _ := showMoney(c.Money)
+	money, _ := ShowMoney(resend.Money) // the API wrote both
+	disputed, _ := ShowMoney(c.Money)
 	switch waits := resend.AwaitsSending(); {
 	case a.Pays:
-		a.Label = v.say("case.resend.approve", "answer", a.Label, "money", money, "account", accountText(v.lang, cmp.Or(resend.Payee, resend.Customer)))
-		a.Next = v.say("case.resend.approved")
+		a.Label = v.Say("case.resend.approve", "answer", a.Label, "money", money, "account", AccountText(v.Lang, cmp.Or(resend.Payee, resend.Customer)))
+		a.Next = v.Say("case.resend.approved")
 		if !c.Waiting.Waiting.ApprovalPays {
-			a.Next = v.say("case.resend.code")
+			a.Next = v.Say("case.resend.code")
 		}
 	case action == answerDismiss && waits:
-		a.Label, a.Next = v.say("case.resend.reject", "answer", a.Label, "money", money), v.say("case.ask.dismiss.next")
+		a.Label, a.Next = v.Say("case.resend.reject", "answer", a.Label, "money", money), v.Say("case.ask.dismiss.next")
 	case action == answerDismiss:
-		a.Next = v.say("case.resend.sent", "money", money)
+		a.Next = v.Say("case.resend.sent", "money", money)
 	case waits && c.findsStranger(action) && resend.Payee == c.Payout.Payee:
-		a.Next = v.say("case.resend.stranger", "money", money)
+		a.Next = v.Say("case.resend.stranger", "money", money)
 	case waits:
-		a.Next = v.say("case.resend.waits", "money", money)
+		a.Next = v.Say("case.resend.waits", "money", money)
 	default:
-		a.Next = v.say("case.resend.done", "money", money)
+		a.Next = v.Say("case.resend.done", "money", money)
 	}
-	if action != answerDismiss && lessThan(resend.Money, c.Money, domain.Currency(c.Money.Currency)) {
-		a.Next += " " + v.say("case.resend.less", "money", money, "disputed", disputed)
+	if action != answerDismiss && LessThan(resend.Money, c.Money, domain.Currency(c.Money.Currency)) {
+		a.Next += " " + v.Say("case.resend.less", "money", money, "disputed", disputed)
 	}
 	return a
 }
@@ -97,7 +97,7 @@ func (c *caseView) answer(v *visit, action string) caseAnswer {
 // Summary is the case as the replay has it. It is empty until the replay is read.
 func (c *caseView) Summary() types.CompensationCase {
 	for _, k := range cmp.Or(c.Replay, &narrative.View{}).Cases {
-		if k.Dispute == c.number() {
+		if k.Dispute == c.ShownNumber() {
 			return k
 		}
 	}
@@ -105,31 +105,31 @@ func (c *caseView) Summary() types.CompensationCase {
 }
 
 // paidInFull is "" unless follow-ups have paid all that the complaint claims.
-func (c *caseView) paidInFull(v *visit) string {
+func (c *caseView) paidInFull(v *Visit) string {
 	k := c.Summary()
 	if !k.PaidInFull {
 		return ""
 	}
-	money, _ := showMoney(k.PaidSince) // the API wrote it
-	return v.say("case.underpaid.ends", "money", money)
+	money, _ := ShowMoney(k.PaidSince) // the API wrote it
+	return v.Say("case.underpaid.ends", "money", money)
 }
 
 // question needs the replay and the follow-ups.
-func (c *caseView) question(v *visit) caseQuestion {
-	money, _ := showMoney(c.Money) // the API wrote it
-	q := caseQuestion{Text: v.say(c.questionKey(), "money", money), Answers: []caseAnswer{c.answer(v, answerUphold), c.answer(v, answerDismiss)}}
+func (c *caseView) question(v *Visit) caseQuestion {
+	money, _ := ShowMoney(c.Money) // the API wrote it
+	q := caseQuestion{Text: v.Say(c.questionKey(), "money", money), Answers: []caseAnswer{c.answer(v, answerUphold), c.answer(v, answerDismiss)}}
 	if c.mayBeStranger() {
 		q.Answers = append(q.Answers, c.answer(v, answerStranger))
 	}
 	facts := c.Replay.Conclusion
 	indexOf := func(name string) int {
-		return slices.IndexFunc(facts, func(f narrative.Fact) bool { return f.Name == v.say("replay."+name) })
+		return slices.IndexFunc(facts, func(f narrative.Fact) bool { return f.Name == v.Say("replay."+name) })
 	}
 	source, proof := indexOf("source"), indexOf("proof")
 	switch {
 	case proof < 0: // imported history
 	case c.Kind == domain.DisputeNotReceived:
-		noReceipt := v.say("replay.proof.no_receipt", "why", "") // the page has a row of its own for that
+		noReceipt := v.Say("replay.proof.no_receipt", "why", "") // the page has a row of its own for that
 		q.Evidence = slices.DeleteFunc(slices.Clone(facts), func(f narrative.Fact) bool {
 			return f.Name != facts[proof].Name || strings.HasPrefix(f.Value, noReceipt)
 		})

@@ -9,44 +9,44 @@ import (
 )
 
 // complain opens a case about a new payout of 12.30, and returns its number.
-func complain(s *site, order, kind string) string {
-	no := s.pay(order, "12.30")
+func complain(s *Site, order, kind string) string {
+	no := s.Pay(order, "12.30")
 	complaint := types.DisputeOpen{Kind: kind, Why: "客户说查了两遍，和说好的不一样"}
 	if kind == "underpaid" {
 		complaint.Claimed = new(apitest.CNY("6.00"))
 	}
-	if _, err := s.As(apitest.Owner).Merchant("m1").Contest(s.t.Context(), no, complaint); err != nil {
-		s.t.Fatal(err)
+	if _, err := s.As(apitest.Owner).Merchant("m1").Contest(s.T.Context(), no, complaint); err != nil {
+		s.T.Fatal(err)
 	}
 	return no + "-D1"
 }
 
 func TestCaseShowsTheEvidenceForItsQuestion(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	owner := s.as(apitest.Owner)
+	s := NewSite(t)
+	owner := s.BrowserAs(apitest.Owner)
 	for order, c := range map[string][]string{
 		"o1": {"not_received", "Did the ¥12.30 arrive?", "transaction SBX-"},
 		"o2": {"underpaid", "Was more than ¥12.30 promised?", "¥6.00", "late &lt;parcel&gt;"},
-		"o3": {"wrong_payee", "Did the ¥12.30 go to", english("replay.source")},
+		"o3": {"wrong_payee", "Did the ¥12.30 go to", English("replay.source")},
 	} {
 		id := complain(s, order, c[0])
-		page := owner.get(caseAddress(id))
-		page.has(t, append(c[1:], english("case.ask."+c[0]+".uphold.next"), english("case.note.send"))...)
-		page.lacks(t, english("case.reply.send")) // the customer has no link
-		owner.get(payoutAddress(id)+"/replay").has(t, english("replay.again"))
+		page := owner.Get(CaseAddress(id))
+		page.Has(t, append(c[1:], English("case.ask."+c[0]+".uphold.next"), English("case.note.send"))...)
+		page.Lacks(t, English("case.reply.send")) // the customer has no link
+		owner.Get(PayoutAddress(id)+"/replay").Has(t, English("replay.again"))
 	}
-	owner.get(todoAddress).has(t, "客户说查了两遍")
+	owner.Get(TodoAddress).Has(t, "客户说查了两遍")
 }
 
 func TestCaseCountsWhatWasPaidTowardTheRest(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	id, owner := complain(s, "o1", "underpaid"), s.as(apitest.Owner) // 6.00 is missing
+	s := NewSite(t)
+	id, owner := complain(s, "o1", "underpaid"), s.BrowserAs(apitest.Owner) // 6.00 is missing
 	first := domain.PayoutOfDispute(id)
-	part := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("4.00"), Reason: "other", AdditionalTo: &[]string{first}}, "PAID")
-	owner.act(caseAddress(id), "uphold", "reason", "owed", "follow_up", part)
-	owner.get(caseAddress(id)).has(t, "¥2.00", "amount=2.00", english("case.underpaid.stays"))
-	owner.get(Root+"/todo").has(t, "¥2.00")
-	owner.get(Root+"/pay?order=o1&amount=2.00&case="+id).has(t, english("pay.rest.total", "money", "¥18.30"))
+	part := s.Send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("4.00"), Reason: "other", AdditionalTo: &[]string{first}}, "PAID")
+	owner.Act(CaseAddress(id), "uphold", "reason", "owed", "follow_up", part)
+	owner.Get(CaseAddress(id)).Has(t, "¥2.00", "amount=2.00", English("case.underpaid.stays"))
+	owner.Get(Root+"/todo").Has(t, "¥2.00")
+	owner.Get(Root+"/pay?order=o1&amount=2.00&case="+id).Has(t, English("pay.rest.total", "money", "¥18.30"))
 }

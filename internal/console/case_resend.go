@@ -13,34 +13,34 @@ type waitingResend struct {
 	types.Payout
 	By         string
 	MayApprove bool
-	Over       []ruleBox // why it needs approval, apart from the dispute
+	Over       []RuleBox // why it needs approval, apart from the dispute
 
-	orderFigures
-	Elsewhere []elsewhereRow
-	Rejected  string // see lastRejection
+	OrderFigures
+	Elsewhere []ElsewhereRow
+	Rejected  string // see LastRejection
 }
 
 // Shown is a digest of what the case's page says about the resend.
 func (r *waitingResend) Shown() string {
 	var order []string
 	if o := r.Order; o != nil {
-		paid, _ := showMoney(o.Paid) // the API wrote it
+		paid, _ := ShowMoney(o.Paid) // the API wrote it
 		order = []string{paid, o.Refunded.Amount, o.Compensated.Amount}
 	}
-	return hashOf(fmt.Sprintln(r.PayoutNo, r.Waiting.Figures, r.Waiting.RefundOpen, r.MayApprove, order))
+	return HashOf(fmt.Sprintln(r.PayoutNo, r.Waiting.Figures, r.Waiting.RefundOpen, r.MayApprove, order))
 }
 
 // addOrder adds what any approver is told about the order.
-func (r *waitingResend) addOrder(v *visit) error {
-	order, err := orderNow(v, r.OrderNo)
+func (r *waitingResend) addOrder(v *Visit) error {
+	order, err := OrderNow(v, r.OrderNo)
 	if err != nil {
 		return err
 	}
-	r.orderFigures = figuresFor(r.Waiting, order)
+	r.OrderFigures = FiguresFor(r.Waiting, order)
 	if r.Order != nil {
-		r.Elsewhere = elsewhereRows(v, r.Order.PaidElsewhere)
+		r.Elsewhere = ElsewhereRows(v, r.Order.PaidElsewhere)
 	}
-	r.Rejected, err = lastRejection(v, r.OrderNo)
+	r.Rejected, err = LastRejection(v, r.OrderNo)
 	return err
 }
 
@@ -49,26 +49,26 @@ func isAboutDispute(f types.Failure) bool {
 }
 
 // addWaitingResend needs the follow-ups.
-func (c *caseView) addWaitingResend(v *visit) error {
-	i := slices.IndexFunc(c.Later, func(row recordRow) bool {
+func (c *caseView) addWaitingResend(v *Visit) error {
+	i := slices.IndexFunc(c.Later, func(row RecordRow) bool {
 		return row.Status == string(domain.AwaitingApproval) && sharesPromise(&row.Payout, c.PayoutNo)
 	})
 	if i < 0 || !isAboutArrival(&c.Dispute) || c.PayoutStatus != string(domain.Paid) {
 		return nil
 	}
-	p, err := v.merchant.Payout(v.Context(), c.Later[i].PayoutNo)
+	p, err := v.Merchant.Payout(v.Context(), c.Later[i].PayoutNo)
 	if err != nil || p.Waiting == nil || p.Waiting.For != "approval" {
 		return err
 	}
-	p.PayeeOrigin = v.unusualOrigin(p.PayeeOrigin)
-	c.Waiting = &waitingResend{Payout: p, By: requester(v, &p)}
+	p.PayeeOrigin = v.UnusualOrigin(p.PayeeOrigin)
+	c.Waiting = &waitingResend{Payout: p, By: Requester(v, &p)}
 	for _, f := range slices.DeleteFunc(slices.Clone(p.Waiting.Over), isAboutDispute) {
-		c.Waiting.Over = append(c.Waiting.Over, v.rule(&f))
+		c.Waiting.Over = append(c.Waiting.Over, v.Rule(&f))
 	}
 	if err := c.Waiting.addOrder(v); err != nil {
 		return err
 	}
-	asDecider, err := decider(v, p.PayoutNo).Payout(v.Context(), p.PayoutNo)
+	asDecider, err := Decider(v, p.PayoutNo).Payout(v.Context(), p.PayoutNo)
 	blocked := p.Waiting.RequesterRemoved || len(p.Waiting.BlockedBy) > 0
 	c.Waiting.MayApprove = !blocked && asDecider.Waiting != nil && asDecider.Waiting.MayApprove
 	return err

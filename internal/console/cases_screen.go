@@ -1,4 +1,4 @@
 package console
 
-// casesScreen has the pages.
-var casesScreen = screen{templates: templateFiles, handlers: []handler{caseHandler, caseDocumentHandler, casesHandler}}
+// CasesScreen has the pages.
+var CasesScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{caseHandler, caseDocumentHandler, casesHandler}}

@@ -51,7 +51,7 @@ const (
 )
 
 // newChart needs at least one point.
-func newChart(v *visit, title, currency string, points []point) *chart {
+func newChart(v *Visit, title, currency string, points []point) *chart {
 	var total, low, high int64
 	best, compared := points[0], false
 	for _, p := range points {
@@ -61,9 +61,9 @@ func newChart(v *visit, title, currency string, points []point) *chart {
 		}
 	}
 	c := &chart{ID: "days-" + currency, Title: title, Linked: best.Href != ""}
-	c.Desc = v.say("report.days.desc", "total", shownIn(total, currency), "day", best.Name, "most", shownIn(best.minor, currency))
+	c.Desc = v.Say("report.days.desc", "total", ShownIn(total, currency), "day", best.Name, "most", ShownIn(best.minor, currency))
 	if high == 0 && low == 0 {
-		c.Desc, high = v.say("report.days.none"), emptyCeiling
+		c.Desc, high = v.Say("report.days.none"), emptyCeiling
 	}
 	step := roundUp(max(high, -low)) / 2
 	low, high = (low-step+1)/step*step, (high+step-1)/step*step
@@ -71,25 +71,25 @@ func newChart(v *visit, title, currency string, points []point) *chart {
 		return chartFloor - (chartFloor-chartTop)*float64(minor-low)/float64(high-low)
 	}
 	for at := low; at <= high; at += step {
-		c.Lines = append(c.Lines, line{y(at), strings.TrimSuffix(shownIn(at, currency), ".00")})
+		c.Lines = append(c.Lines, line{y(at), strings.TrimSuffix(ShownIn(at, currency), ".00")})
 	}
 	width := 100 / float64(len(points))
 	for i, p := range points {
-		col := column{point: p, Middle: width * (float64(i) + 0.5), Tip: p.Name + ": " + shownIn(p.minor, currency)}
+		col := column{point: p, Middle: width * (float64(i) + 0.5), Tip: p.Name + ": " + ShownIn(p.minor, currency)}
 		add := func(minor int64, from, to float64, before bool) {
 			if top, bottom := y(max(minor, 0)), y(min(minor, 0)); minor != 0 {
 				col.Bars = append(col.Bars, bar{width * (float64(i) + from), top, width * (to - from), max(1, bottom-top), before})
 			}
 		}
 		if compared {
-			col.Tip += " · " + v.say("report.previous", "value", shownIn(p.before, currency))
+			col.Tip += " · " + v.Say("report.previous", "value", ShownIn(p.before, currency))
 			add(p.before, 0.1, 0.36, true)
 			add(p.minor, 0.38, 0.9, false)
 		} else {
 			add(p.minor, 0.15, 0.85, false)
 		}
 		if p.minor != 0 && (len(points) <= maxValued || p == best) {
-			col.Value = &line{y(max(p.minor, p.before, 0)) - 4, strings.TrimSuffix(shownIn(p.minor, currency), ".00")}
+			col.Value = &line{y(max(p.minor, p.before, 0)) - 4, strings.TrimSuffix(ShownIn(p.minor, currency), ".00")}
 		}
 		col.Highest = p == best
 		c.Columns = append(c.Columns, col)
@@ -99,22 +99,23 @@ func newChart(v *visit, title, currency string, points []point) *chart {
 
 // dayChart has a bar for each of count days. paid has their minor units by date, and tick names
 // a day on the axis, or returns "".
-func dayChart(v *visit, first time.Time, count int, currency string, paid map[string]int64, tick func(i int, day time.Time) string) *chart {
+func dayChart(v *Visit, first time.Time, count int, currency string, paid map[string]int64, tick func(i int, day time.Time) string) *chart {
 	points := make([]point, count)
 	for i := range points {
 		day := first.AddDate(0, 0, i)
 		points[i] = point{Name: day.Format(time.DateOnly), Tick: tick(i, day), minor: paid[day.Format(time.DateOnly)]}
 	}
-	return newChart(v, v.say("report.trend.day"), currency, points)
+	return newChart(v, v.Say("report.trend.day"), currency, points)
 }
 
-// shown is an amount in the merchant's currency as people write it.
-func (v *visit) shown(minor int64) string {
-	return shownIn(minor, v.about.Profile.Currency)
+// Shown is an amount in the merchant's currency as people write it.
+func (v *Visit) Shown(minor int64) string {
+	return ShownIn(minor, v.About.Profile.Currency)
 }
 
-func shownIn(minor int64, currency string) string {
-	text, _ := showMoney(sumIn(minor, currency)) // it takes a sum
+// ShownIn is ShowMoney for minor units.
+func ShownIn(minor int64, currency string) string {
+	text, _ := ShowMoney(SumIn(minor, currency)) // it takes a sum
 	return text
 }
 

@@ -26,14 +26,14 @@ const frameWait = 5 * time.Second
 // firstShops lists one merchant more than the switcher shows. It falls back to a stale list and
 // then to none, so that pages such as Health still open while the views are down. A list that is
 // being rebuilt is no fallback: its first merchant would pass for the only one.
-func (v *visit) firstShops(api *client.Client) []types.Balance {
+func (v *Visit) firstShops(api *client.Client) []types.Balance {
 	find := func(opts ...client.Option) (types.Merchants, error) {
 		ctx, cancel := context.WithTimeout(v.Context(), frameWait)
 		defer cancel()
 		return api.FindMerchants(ctx, client.MerchantFilter{}, client.Page{Limit: shopsInSwitcher + 1}, opts...)
 	}
 	list, err := find()
-	v.viewsDown, v.shopsUnknown = err != nil, isPreparing(err)
+	v.viewsDown, v.shopsUnknown = err != nil, IsPreparing(err)
 	if v.shopsUnknown {
 		return nil
 	}
@@ -41,39 +41,39 @@ func (v *visit) firstShops(api *client.Client) []types.Balance {
 		list, err = find(client.MinPosition(0))
 	}
 	if err != nil {
-		v.c.o.Log.WarnContext(v.Context(), "console: cannot list the merchants", "error", err)
+		v.Console.Options.Log.WarnContext(v.Context(), "console: cannot list the merchants", "error", err)
 	}
 	return list.Merchants
 }
 
-// oneShop reports whether the person has no merchant to choose.
-func (v *visit) oneShop() bool {
+// OneShop reports whether the person has no merchant to choose.
+func (v *Visit) OneShop() bool {
 	if v.shopsUnknown {
 		return false
 	}
-	return len(v.shops) == 1 || v.caller.Merchant != "" && len(v.shops) == 0
+	return len(v.Shops) == 1 || v.Caller.Merchant != "" && len(v.Shops) == 0
 }
 
 // chosenMerchant is the merchant that the form or the URL names, or else the ledger's only one.
 // Nothing else remembers a choice, so browser tabs cannot affect each other.
-func (v *visit) chosenMerchant() string {
+func (v *Visit) chosenMerchant() string {
 	id := cmp.Or(v.postedMerchant(), v.URL.Query().Get("merchant"))
-	if id == "" && len(v.shops) == 1 {
-		return v.shops[0].Merchant
+	if id == "" && len(v.Shops) == 1 {
+		return v.Shops[0].Merchant
 	}
 	return id
 }
 
-// pinnedMerchant is the merchant that the page's links must name; "" if they need none.
-func (v *visit) pinnedMerchant() string {
-	if v.oneShop() {
+// PinnedMerchant is the merchant that the page's links must name; "" if they need none.
+func (v *Visit) PinnedMerchant() string {
+	if v.OneShop() {
 		return ""
 	}
-	return v.merchant.ID()
+	return v.Merchant.ID()
 }
 
-// withMerchant adds a merchant to a URL of the console that names none.
-func withMerchant(address, merchant string) string {
+// WithMerchant adds a merchant to a URL of the console that names none.
+func WithMerchant(address, merchant string) string {
 	u, err := url.Parse(address)
 	if err != nil || merchant == "" || u.Query().Has("merchant") || strings.HasPrefix(u.Path, Root+"/static/") {
 		return address
@@ -96,7 +96,7 @@ func pinMerchant(page []byte, merchant string) []byte {
 	}
 	text := consoleLink.ReplaceAllStringFunc(string(page), func(link string) string {
 		address := html.UnescapeString(link[len(` href="`) : len(link)-1])
-		return ` href="` + html.EscapeString(withMerchant(address, merchant)) + `"`
+		return ` href="` + html.EscapeString(WithMerchant(address, merchant)) + `"`
 	})
 	return []byte(queryForm.ReplaceAllStringFunc(text, func(form string) string {
 		return form + `<input type="hidden" name="merchant" value="` + html.EscapeString(merchant) + `">`
@@ -104,33 +104,33 @@ func pinMerchant(page []byte, merchant string) []byte {
 }
 
 // switcher links to the same page at other merchants; it is empty if there are none.
-func (v *visit) switcher() []choice {
-	if v.oneShop() || len(v.shops) == 0 {
+func (v *Visit) switcher() []Choice {
+	if v.OneShop() || len(v.Shops) == 0 {
 		return nil
 	}
-	path := v.page.path
+	path := v.Page.Path
 	if path == "" || strings.Contains(path, "{") { // another merchant has no such payout or order
-		path = homePage.path
+		path = HomePage.Path
 	}
-	overview := homePage.path
-	if v.page.byCurrency {
+	overview := HomePage.Path
+	if v.Page.byCurrency {
 		overview = path
 	}
 	everything := "home.all"
-	if v.runsOwnShops() {
+	if v.RunsOwnShops() {
 		everything = "home.all.own"
 	}
-	all := []choice{{v.say(everything), Root + overview + "?merchant=", v.merchant.ID() == ""}}
-	ownersOnly := v.owner != nil && slices.ContainsFunc(v.page.needs, func(op string) bool { return !slices.Contains(access.Of(op).Roles, domain.RolePlatform) })
-	for _, m := range v.shops[:min(len(v.shops), shopsInSwitcher)] {
+	all := []Choice{{Name: v.Say(everything), Href: Root + overview + "?merchant=", Here: v.Merchant.ID() == ""}}
+	ownersOnly := v.Owner != nil && slices.ContainsFunc(v.Page.Needs, func(op string) bool { return !slices.Contains(access.Of(op).Roles, domain.RolePlatform) })
+	for _, m := range v.Shops[:min(len(v.Shops), shopsInSwitcher)] {
 		path := path
-		if ownersOnly && !slices.ContainsFunc(v.caller.Roles, func(r types.Membership) bool { return r.Role == string(domain.RoleOwner) && r.Merchant == m.Merchant }) {
-			path = homePage.path
+		if ownersOnly && !slices.ContainsFunc(v.Caller.Roles, func(r types.Membership) bool { return r.Role == string(domain.RoleOwner) && r.Merchant == m.Merchant }) {
+			path = HomePage.Path
 		}
-		all = append(all, choice{cmp.Or(m.Name, m.Merchant), withMerchant(Root+path, m.Merchant), m.Merchant == v.merchant.ID()})
+		all = append(all, Choice{Name: cmp.Or(m.Name, m.Merchant), Href: WithMerchant(Root+path, m.Merchant), Here: m.Merchant == v.Merchant.ID()})
 	}
-	if len(v.shops) > shopsInSwitcher {
-		all = append(all, choice{Name: v.say("choose.more"), Href: platformPath})
+	if len(v.Shops) > shopsInSwitcher {
+		all = append(all, Choice{Name: v.Say("choose.more"), Href: PlatformPath})
 	}
 	return all
 }
@@ -141,39 +141,39 @@ type chooseView struct {
 	Asked     string
 	Query     url.Values // the rest of the URL, which the choice keeps
 	Merchants []types.Balance
-	Pager     *pager
-	Scopes    []choice // the page for all merchants of each currency
+	Pager     *Pager
+	Scopes    []Choice // the page for all merchants of each currency
 	OwnShops  bool     // they are few, and known by name
 }
 
-// merchantsShown is how many are on one page of a list.
-const merchantsShown = 50
+// MerchantsShown is how many are on one page of a list.
+const MerchantsShown = 50
 
 // At is the requested page at a merchant.
 func (c *chooseView) At(merchant string) string {
-	return withMerchant(c.Action+"?"+c.Query.Encode(), merchant)
+	return WithMerchant(c.Action+"?"+c.Query.Encode(), merchant)
 }
 
-func (v *visit) chooseMerchant() {
-	view := &chooseView{Action: v.URL.Path, Asked: v.URL.Query().Get("merchant"), Query: v.listQuery(), OwnShops: v.ownsEveryShop()}
+func (v *Visit) chooseMerchant() {
+	view := &chooseView{Action: v.URL.Path, Asked: v.URL.Query().Get("merchant"), Query: v.ListQuery(), OwnShops: v.OwnsEveryShop()}
 	view.Query.Del("merchant")
-	if v.can("list-merchants") {
-		filter := client.MerchantFilter{Search: view.Asked, Currencies: v.page.byCurrency && v.Method != http.MethodPost}
-		list, err := v.api.FindMerchants(v.Context(), filter, client.Page{Limit: merchantsShown, Cursor: v.URL.Query().Get(cursorParameter)})
+	if v.Can("list-merchants") {
+		filter := client.MerchantFilter{Search: view.Asked, Currencies: v.Page.byCurrency && v.Method != http.MethodPost}
+		list, err := v.API.FindMerchants(v.Context(), filter, client.Page{Limit: MerchantsShown, Cursor: v.URL.Query().Get(CursorParameter)})
 		if err != nil {
 			v.fail(err)
 			return
 		}
-		view.Merchants, view.Pager, view.Scopes = list.Merchants, v.newPager(list.Next), v.scopes(list.Currencies)
+		view.Merchants, view.Pager, view.Scopes = list.Merchants, v.NewPager(list.Next), v.Scopes(list.Currencies)
 	}
 	if view.Asked == "" && len(view.Scopes) == 1 { // it covers every merchant, so there is nothing to ask
-		http.Redirect(v.w, v.Request, view.Scopes[0].Href, http.StatusSeeOther)
+		http.Redirect(v.Writer, v.Request, view.Scopes[0].Href, http.StatusSeeOther)
 		return
 	}
 	status := http.StatusOK
 	var err error
 	if view.Asked != "" && len(view.Merchants) == 0 || v.Method == http.MethodPost {
-		status, err = http.StatusNotFound, v.wrong("choose.unknown", "merchant", view.Asked)
+		status, err = http.StatusNotFound, v.Wrong("choose.unknown", "merchant", view.Asked)
 	}
-	v.show(status, "choose", view, err)
+	v.Show(status, "choose", view, err)
 }

@@ -38,11 +38,11 @@ func startChromium() {
 type chrome struct {
 	context.Context
 	t testing.TB
-	s *site
+	s *Site
 }
 
-// newChrome opens the browser, or skips the test with -short and where there is none.
-func newChrome(t testing.TB, s *site) *chrome {
+// NewChrome opens the browser, or skips the test with -short and where there is none.
+func NewChrome(t testing.TB, s *Site) *chrome {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("long: drives a browser")
@@ -57,139 +57,141 @@ func newChrome(t testing.TB, s *site) *chrome {
 	return &chrome{chromium.ctx, t, s}
 }
 
-// look is how somebody sees the pages.
-type look struct {
-	width  int64
-	lang   string
-	dark   bool
-	script bool
+// Look is how somebody sees the pages.
+type Look struct {
+	Width  int64
+	Lang   string
+	Dark   bool
+	Script bool
 }
 
+// Widths of screens, in pixels.
 const (
-	phone = 390
-	desk  = 1280
+	Phone = 390
+	Desk  = 1280
 )
 
 // stepTimeout ends a hang. It limits a step and not the test, which on a busy machine may take any time.
 const stepTimeout = 5 * time.Minute
 
-// tab opens a page of somebody's own, with cookies of its own.
-func (c *chrome) tab(l look) *tab {
+// Tab opens a page of somebody's own, with cookies of its own.
+func (c *chrome) Tab(l Look) *Tab {
 	c.t.Helper()
 	ctx, end := chromedp.NewContext(c, chromedp.WithNewBrowserContext())
 	c.t.Cleanup(end)
 	ctx, stop := context.WithCancel(ctx)
-	b := &tab{ctx, c.t, c.s, l, time.AfterFunc(stepTimeout, stop)}
+	b := &Tab{ctx, c.t, c.s, l, time.AfterFunc(stepTimeout, stop)}
 	c.t.Cleanup(func() { b.watchdog.Stop() })
-	emulate(b, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: !l.script})
-	b.turn(l)
+	Emulate(b, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: !l.Script})
+	b.Turn(l)
 	return b
 }
 
-// turn makes the next pages be seen in another way.
-func (b *tab) turn(l look) {
-	b.t.Helper()
-	b.look = l
+// Turn makes the next pages be seen in another way.
+func (b *Tab) Turn(l Look) {
+	b.T.Helper()
+	b.Look = l
 	scheme, height := "light", int64(900)
-	if l.dark {
+	if l.Dark {
 		scheme = "dark"
 	}
-	if l.width < 600 {
+	if l.Width < 600 {
 		height = 844
 	}
-	emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: l.width, Height: height, DeviceScaleFactor: 1, Mobile: l.width < 600})
-	emulate(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}}})
-	emulate(b, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: network.Headers{"Accept-Language": l.lang}})
+	Emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: l.Width, Height: height, DeviceScaleFactor: 1, Mobile: l.Width < 600})
+	Emulate(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}}})
+	Emulate(b, network.SetExtraHTTPHeaders, network.SetExtraHTTPHeadersParams{Headers: network.Headers{"Accept-Language": l.Lang}})
 }
 
-// tab is a page in the browser.
-type tab struct {
+// Tab is a page in the browser.
+type Tab struct {
 	context.Context
-	t        testing.TB
-	s        *site
-	look     look
+	T        testing.TB
+	s        *Site
+	Look     Look
 	watchdog *time.Timer // cancels the context; run resets it
 }
 
-// emulate gives the browser a command of its protocol.
-func emulate[P, R any](b *tab, command cdp.Command[P, R], params P) {
-	b.t.Helper()
+// Emulate gives the browser a command of its protocol.
+func Emulate[P, R any](b *Tab, command cdp.Command[P, R], params P) {
+	b.T.Helper()
 	if _, err := chromedp.Call(b, command, params); err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 }
 
-// run does things one after the other.
-func (b *tab) run(steps ...chromedp.Action[chromedp.Void]) {
-	b.t.Helper()
+// Run does things one after the other.
+func (b *Tab) Run(steps ...chromedp.Action[chromedp.Void]) {
+	b.T.Helper()
 	b.watchdog.Reset(stepTimeout)
 	if err := chromedp.Do(b, steps...); err != nil {
-		b.picture("failed")
-		b.t.Fatal(err)
+		b.Picture("failed")
+		b.T.Fatal(err)
 	}
 }
 
-// ask is what an expression comes to on the page.
-func ask[T any](b *tab, expression string) T {
-	b.t.Helper()
+// Ask is what an expression comes to on the page.
+func Ask[T any](b *Tab, expression string) T {
+	b.T.Helper()
 	v, err := chromedp.Run(b, chromedp.Evaluate[T](expression))
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	return v
 }
 
-// open goes to an address of the site.
-func (b *tab) open(path string) {
-	b.t.Helper()
-	b.run(chromedp.Navigate(b.s.URL + path))
+// Open goes to an address of the site.
+func (b *Tab) Open(path string) {
+	b.T.Helper()
+	b.Run(chromedp.Navigate(b.s.URL + path))
 }
 
-// logIn opens the login page and pastes a token.
-func (b *tab) logIn(as client.Token) {
-	b.t.Helper()
-	b.open("/console/login")
-	b.pasteToken(as)
+// LogIn opens the login page and pastes a token.
+func (b *Tab) LogIn(as client.Token) {
+	b.T.Helper()
+	b.Open("/console/login")
+	b.PasteToken(as)
 }
 
-// pasteToken submits the login page's form for tokens, which starts collapsed.
-func (b *tab) pasteToken(as client.Token) {
-	b.t.Helper()
-	b.choose(`details.card summary`)
-	b.fill("token", string(as))
-	b.press(`details form[action="/console/login"] button`)
+// PasteToken submits the login page's form for tokens, which starts collapsed.
+func (b *Tab) PasteToken(as client.Token) {
+	b.T.Helper()
+	b.Choose(`details.card summary`)
+	b.Fill("token", string(as))
+	b.Press(`details form[action="/console/login"] button`)
 }
 
-// as goes in by the demo's link.
-func (b *tab) as(role string) {
-	b.t.Helper()
-	b.open("/console/demo?as=" + role)
+// As goes in by the demo's link.
+func (b *Tab) As(role string) {
+	b.T.Helper()
+	b.Open("/console/demo?as=" + role)
 }
 
-// fill types into a field of a form, in place of what is there.
-func (b *tab) fill(name, text string) {
-	b.t.Helper()
+// Fill types into a field of a form, in place of what is there.
+func (b *Tab) Fill(name, text string) {
+	b.T.Helper()
 	field := `[name="` + name + `"]:not([type=hidden])`
-	b.awaitVisible(field)
+	b.AwaitVisible(field)
 	// A live refresh may replace the field until it has the focus.
 	focus := fmt.Sprintf(`document.querySelector(%q).focus(), document.activeElement.select()`, field)
-	b.run(chromedp.Evaluate[chromedp.Void](focus), chromedp.KeyEvent(text))
+	b.Run(chromedp.Evaluate[chromedp.Void](focus), chromedp.KeyEvent(text))
 }
 
-func (b *tab) awaitVisible(selector string) {
-	b.t.Helper()
+// AwaitVisible waits until an element can be seen.
+func (b *Tab) AwaitVisible(selector string) {
+	b.T.Helper()
 	b.watchdog.Reset(stepTimeout)
-	b.await(selector, func() bool {
-		return ask[bool](b, fmt.Sprintf(`{
+	b.Await(selector, func() bool {
+		return Ask[bool](b, fmt.Sprintf(`{
 			const target = document.querySelector(%q);
 			!!target?.checkVisibility() && getComputedStyle(target).pointerEvents !== 'none';
 		}`, selector))
 	})
 }
 
-// click finds an element and clicks it in one step, and fails where a person could not. chromedp.Click
+// Click finds an element and clicks it in one step, and fails where a person could not. chromedp.Click
 // takes several steps, between which the page may replace or move the element.
-func click(selector string) chromedp.Action[chromedp.Void] {
+func Click(selector string) chromedp.Action[chromedp.Void] {
 	return chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`{
 		const target = document.querySelector(%q);
 		target.scrollIntoView({block: 'center'});
@@ -200,19 +202,19 @@ func click(selector string) chromedp.Action[chromedp.Void] {
 	}`, selector), func(p *runtime.EvaluateParams) { p.UserGesture = new(true) })
 }
 
-// press clicks something and waits for the page that it leads to.
-func (b *tab) press(selector string) {
-	b.t.Helper()
-	b.awaitVisible(selector)
-	if _, err := chromedp.RunResponse(b, click(selector)); err != nil {
-		b.picture("failed")
-		b.t.Fatalf("press %s: %v", selector, err)
+// Press clicks something and waits for the page that it leads to.
+func (b *Tab) Press(selector string) {
+	b.T.Helper()
+	b.AwaitVisible(selector)
+	if _, err := chromedp.RunResponse(b, Click(selector)); err != nil {
+		b.Picture("failed")
+		b.T.Fatalf("press %s: %v", selector, err)
 	}
 }
 
-// picture writes the page as it is seen into the folder that AMENDS_PICTURES names.
-func (b *tab) picture(name string) {
-	b.t.Helper()
+// Picture writes the page as it is seen into the folder that AMENDS_PICTURES names.
+func (b *Tab) Picture(name string) {
+	b.T.Helper()
 	folder := os.Getenv("AMENDS_PICTURES")
 	if folder == "" {
 		return
@@ -222,6 +224,6 @@ func (b *tab) picture(name string) {
 		err = os.WriteFile(filepath.Join(folder, name+".png"), png, 0o600)
 	}
 	if err != nil {
-		b.t.Error(err)
+		b.T.Error(err)
 	}
 }

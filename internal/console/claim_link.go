@@ -21,29 +21,29 @@ type claimLinkView struct {
 	QR           template.URL
 }
 
-func claimLink(v *visit, p *types.Payout) (view claimLinkView) {
+func claimLink(v *Visit, p *types.Payout) (view claimLinkView) {
 	link := p.ClaimLink
 	if link == nil {
 		return view
 	}
 	view.Awaited = p.Waiting != nil && (p.Waiting.For == "claim" || p.Waiting.For == "customer" && !strings.HasPrefix(p.Waiting.Link, "https://"))
-	view.Locked = link.InDispute && v.caller.Role != string(domain.RolePlatform)
-	if !view.Locked && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(p.RequestedBy)) {
-		view.Show, view.Manage = !link.Revoked && (link.ToStaff && v.can("show-claim-link") || deliversLinks(v)), v.can("reissue-claim-link")
+	view.Locked = link.InDispute && v.Caller.Role != string(domain.RolePlatform)
+	if !view.Locked && (v.Caller.Role != string(domain.RoleAgent) || v.IsCaller(p.RequestedBy)) {
+		view.Show, view.Manage = !link.Revoked && (link.ToStaff && v.Can("show-claim-link") || deliversLinks(v)), v.Can("reissue-claim-link")
 	}
 	return view
 }
 
 // deliversLinks reports whether the person can read links that staff cannot, so that somebody can
 // always send one. It takes a login, because a token's access would not be recorded.
-func deliversLinks(v *visit) bool { return v.caller.User != "" && v.can("get-claim-link") }
+func deliversLinks(v *Visit) bool { return v.Caller.User != "" && v.Can("get-claim-link") }
 
 // claimDeadline is nil unless the payout waits for the customer's account.
-func claimDeadline(v *visit, p *types.Payout) *moment {
+func claimDeadline(v *Visit, p *types.Payout) *Moment {
 	if p.Waiting == nil || p.Waiting.For != "claim" {
 		return nil
 	}
-	return v.at(p.Waiting.Until)
+	return v.At(p.Waiting.Until)
 }
 
 // opensClaim reports whether a request makes its payout wait for the customer's account.
@@ -51,16 +51,16 @@ func opensClaim(r *types.PayoutReceipt) bool {
 	return slices.ContainsFunc(r.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.ClaimOpened{}) })
 }
 
-func showClaimLink(v *visit, no string) (any, error) {
+func showClaimLink(v *Visit, no string) (any, error) {
 	view, err := newRecordView(v, no)
 	if err != nil {
 		return nil, err
 	}
 	var shown client.Answer[types.ClaimLink]
-	if deliversLinks(v) && (view.ClaimLink == nil || !view.ClaimLink.ToStaff || !v.can("show-claim-link")) {
-		shown.Value, err = v.merchant.ClaimLink(v.Context(), no)
+	if deliversLinks(v) && (view.ClaimLink == nil || !view.ClaimLink.ToStaff || !v.Can("show-claim-link")) {
+		shown.Value, err = v.Merchant.ClaimLink(v.Context(), no)
 	} else {
-		shown, err = v.merchant.ShowClaimLink(v.Context(), no, v.key("show"))
+		shown, err = v.Merchant.ShowClaimLink(v.Context(), no, v.Key("show"))
 	}
 	if err != nil {
 		return nil, err
@@ -68,19 +68,19 @@ func showClaimLink(v *visit, no string) (any, error) {
 	link := &view.Link
 	link.URL, link.Show, link.Message = shown.Value.URL, false, view.State.Message
 	if link.Awaited {
-		link.Message = customerMessage(v, &view.Payout)
+		link.Message = CustomerMessage(v, &view.Payout)
 	}
 	link.QR, err = qr.DataURL(link.URL)
 	return view, err
 }
 
-func changeClaimLink(v *visit, no string) (any, error) {
-	change := v.merchant.RevokeClaimLink
-	if v.action() == "reissue" {
-		change = v.merchant.ReissueClaimLink
+func changeClaimLink(v *Visit, no string) (any, error) {
+	change := v.Merchant.RevokeClaimLink
+	if v.Action() == "reissue" {
+		change = v.Merchant.ReissueClaimLink
 	}
-	if _, err := change(v.Context(), no, v.text("link_why"), v.key(v.action())); err != nil {
+	if _, err := change(v.Context(), no, v.Text("link_why"), v.Key(v.Action())); err != nil {
 		return nil, err
 	}
-	return v.goTo(v.URL.Path)
+	return v.GoTo(v.URL.Path)
 }

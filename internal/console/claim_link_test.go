@@ -15,52 +15,53 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 )
 
-func testClaimURL(_, payout string, number int) string {
+// TestClaimURL is the claim link of tests.
+func TestClaimURL(_, payout string, number int) string {
 	return fmt.Sprintf("https://pay.example/claim/%s-%d", payout, number)
 }
 
-// awaitClaim opens the shop under a policy that shows links to staff, with an agent's payout that
+// AwaitClaim opens the shop under a policy that shows links to staff, with an agent's payout that
 // waits for its customer.
-func (s *formSite) awaitClaim() {
-	ctx, limits := s.t.Context(), testpolicy.Plain("CNY")
-	s.openShop()
+func (s *FormSite) AwaitClaim() {
+	ctx, limits := s.T.Context(), testpolicy.Plain("CNY")
+	s.OpenShop()
 	limits.ClaimLinksToStaff, limits.OrderRequired, limits.CustomerRequired = true, false, false
 	policy := testpolicy.JSON(limits)
-	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", policy))
-	receipt, err := s.ledger.Do(ctx, ledger.Request{
+	s.Must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", policy))
+	receipt, err := s.Ledger.Do(ctx, ledger.Request{
 		Merchant: "m1", Key: "claim", Actor: domain.Actor{Role: domain.RoleAgent, ID: "amy"},
 		Command: domain.RequestPayout{PayoutTerms: domain.PayoutTerms{Money: domain.Money{Minor: 500, Currency: "CNY"}, Reason: "shipping", Entry: "api", Claim: domain.ClaimAccount}},
 	})
-	s.must(nil, err)
-	s.payouts = append(s.payouts, receipt.Payout())
+	s.Must(nil, err)
+	s.Payouts = append(s.Payouts, receipt.Payout())
 }
 
 func TestClaimLinkPage(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim})
-	s.refusal.Store(nil)
-	no, amy := s.payouts[0], s.session(apitest.Agent)
+	s := NewFormSite(t, LedgerState{Name: "claim", SetUp: (*FormSite).AwaitClaim})
+	s.Refusal.Store(nil)
+	no, amy := s.Payouts[0], s.Session(apitest.Agent)
 	at := "/console/records/" + no
-	amy.get(todoAddress).has(t, english("todo.claim.send"), english("todo.until"))
-	amy.get(at).has(t, english("claimlink.send"), english("claimlink.until"))
-	amy.get("/console/records").has(t, english("claimlink.badge"))
-	if page := amy.get(at); strings.Contains(page.html, "pay.example") {
+	amy.Get(TodoAddress).Has(t, English("todo.claim.send"), English("todo.until"))
+	amy.Get(at).Has(t, English("claimlink.send"), English("claimlink.until"))
+	amy.Get("/console/records").Has(t, English("claimlink.badge"))
+	if page := amy.Get(at); strings.Contains(page.HTML, "pay.example") {
 		t.Error("the link is shown without being asked for")
 	}
-	amy.post(at, "do", "show", "key", "k1").has(t, testClaimURL("m1", no, 1), "data:image/png")
-	amy.post(at, "do", "revoke", "key", "k1").has(t, english("claimlink.revoked")) // after Back, from the same page
+	amy.Post(at, "do", "show", "key", "k1").Has(t, TestClaimURL("m1", no, 1), "data:image/png")
+	amy.Post(at, "do", "revoke", "key", "k1").Has(t, English("claimlink.revoked")) // after Back, from the same page
 	for _, path := range []string{"/console/todo", at} {
-		page := amy.get(path)
-		page.has(t, english("todo.claim.revoked"), english("todo.claim.revoked.why"))
-		if strings.Contains(page.html, english("todo.claim")) || strings.Contains(page.html, english("todo.others")) {
+		page := amy.Get(path)
+		page.Has(t, English("todo.claim.revoked"), English("todo.claim.revoked.why"))
+		if strings.Contains(page.HTML, English("todo.claim")) || strings.Contains(page.HTML, English("todo.others")) {
 			t.Errorf("%s still waits for the customer", path)
 		}
 	}
-	if page := amy.post(at, "do", "show", "key", "k1"); strings.Contains(page.html, "pay.example") {
+	if page := amy.Post(at, "do", "show", "key", "k1"); strings.Contains(page.HTML, "pay.example") {
 		t.Error("a repeated form shows the revoked link")
 	}
-	amy.post(at, "do", "reissue", "key", "k1")
-	amy.post(at, "do", "show", "key", "k4").has(t, testClaimURL("m1", no, 2))
+	amy.Post(at, "do", "reissue", "key", "k1")
+	amy.Post(at, "do", "show", "key", "k4").Has(t, TestClaimURL("m1", no, 2))
 }
 
 // openingClaims makes accepted dry runs end as they do on a node with claims enabled.
@@ -88,20 +89,20 @@ func openingClaims(t *testing.T, next http.Handler) http.Handler {
 
 func TestExemptClaimIsConfirmedAsReserved(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSiteWith(t, nil, func(o *Options) { o.API = openingClaims(t, o.API) })}
-	s.openShop()
-	owner := s.session(apitest.Owner)
-	owner.post("/console/pay", "key", "k1", "do", "check", "order", "o1", "amount", "1.00", "reason", "shipping").has(t, english("pay.judged.claim"))
-	owner.post("/console/pay", "key", "k1", "do", "ask", "order", "o1", "amount", "1.00", "reason", "shipping").has(t, english("confirm.pay_claim.effect", "amount", "¥1.00"))
+	s := &FormSite{Site: NewSiteWith(t, nil, func(o *Options) { o.API = openingClaims(t, o.API) })}
+	s.OpenShop()
+	owner := s.Session(apitest.Owner)
+	owner.Post("/console/pay", "key", "k1", "do", "check", "order", "o1", "amount", "1.00", "reason", "shipping").Has(t, English("pay.judged.claim"))
+	owner.Post("/console/pay", "key", "k1", "do", "ask", "order", "o1", "amount", "1.00", "reason", "shipping").Has(t, English("confirm.pay_claim.effect", "amount", "¥1.00"))
 }
 
 func TestPayNamesTheLimitOfAClaim(t *testing.T) {
 	t.Parallel()
-	v := &visit{deciding: &domain.Policy{
+	v := &Visit{Deciding: &domain.Policy{
 		PayeeSource: domain.PayeeSourceClaim, ClaimLinksToStaff: true, PayeeNotOnOrder: domain.PayeeRequireApproval,
 		PayeeReviewMax: &domain.Money{Minor: 200_00, Currency: "CNY"},
 	}}
-	v.caller.Role = string(domain.RoleAgent)
+	v.Caller.Role = string(domain.RoleAgent)
 	for most, want := range map[string]bool{"200.00": false, "200.01": true} {
 		r := &room{Most: new(apitest.CNY(most))}
 		r.ClaimReview = claimReview(v, &types.Order{}, r)
@@ -113,17 +114,17 @@ func TestPayNamesTheLimitOfAClaim(t *testing.T) {
 
 func TestClaimTaskShowsTheOrdersOtherPayouts(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, ledgerState{"claim", (*formSite).awaitClaim})
-	s.refusal.Store(nil)
+	s := NewFormSite(t, LedgerState{Name: "claim", SetUp: (*FormSite).AwaitClaim})
+	s.Refusal.Store(nil)
 	cny := func(minor int64) domain.Money { return domain.Money{Minor: minor, Currency: "CNY"} }
 	order := domain.OrderFacts{ID: "r1", State: domain.OrderCompleted, Total: cny(30000)}
 	for reason, minor := range map[string]int64{"shipping": 300, "quality": 400} {
 		terms := domain.PayoutTerms{Money: cny(minor), Reason: reason, Entry: "api", Claim: domain.ClaimAccount, OrderNo: order.ID, Order: &order}
-		receipt, err := s.ledger.Do(t.Context(), ledger.Request{
+		receipt, err := s.Ledger.Do(t.Context(), ledger.Request{
 			Merchant: "m1", Key: reason, Actor: domain.Actor{Role: domain.RoleAgent, ID: "amy"}, Command: domain.RequestPayout{PayoutTerms: terms},
 		})
-		s.must(nil, err)
-		s.awaitStatus(receipt.Payout(), "AUTHORIZED")
+		s.Must(nil, err)
+		s.AwaitStatus(receipt.Payout(), "AUTHORIZED")
 	}
-	s.session(apitest.Agent).get(todoAddress).has(t, english("todo.other_payouts", "money", "¥3.00"), english("todo.other_payouts", "money", "¥4.00"))
+	s.Session(apitest.Agent).Get(TodoAddress).Has(t, English("todo.other_payouts", "money", "¥3.00"), English("todo.other_payouts", "money", "¥4.00"))
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/amends-ledger/amends/internal/text/railtext"
 )
 
-// conditionRow is a condition in the user's language.
-type conditionRow struct {
+// ConditionRow is a condition in the user's language.
+type ConditionRow struct {
 	Name    string
 	Subject string
 	What    string
@@ -22,21 +22,21 @@ type conditionRow struct {
 	Health  string // address of the Health page, if the user may open it
 }
 
-// conditions are those that the user sees above every page.
-func (v *visit) conditions() (rows []conditionRow) {
-	if v.c.o.Conditions == nil {
+// Conditions are those that the user sees above every page.
+func (v *Visit) Conditions() (rows []ConditionRow) {
+	if v.Console.Options.Conditions == nil {
 		return nil
 	}
-	merchant := v.caller.Merchant
+	merchant := v.Caller.Merchant
 	if merchant == "" {
-		merchant = v.merchant.ID()
+		merchant = v.Merchant.ID()
 	}
-	for _, c := range v.c.o.Conditions(v.Context(), merchant) {
-		if v.caller.Role == "" && c.Stops != "payouts" { // the outage hides who asks, so say no more than /readyz does
+	for _, c := range v.Console.Options.Conditions(v.Context(), merchant) {
+		if v.Caller.Role == "" && c.Stops != "payouts" { // the outage hides who asks, so say no more than /readyz does
 			continue
 		}
-		row := v.conditionRow(&c)
-		if v.panel == nil && v.can("get-health") {
+		row := v.ConditionRow(&c)
+		if v.Panel == nil && v.Can("get-health") {
 			row.Health = Root + "/platform/health"
 		}
 		rows = append(rows, row)
@@ -45,21 +45,21 @@ func (v *visit) conditions() (rows []conditionRow) {
 }
 
 // conditionsOnHome are all that Health lists, for those who can open it, and else those above every page.
-func conditionsOnHome(v *visit) (rows []attentionRow) {
-	if !v.open(&healthPage) {
-		for _, c := range v.conditions() {
+func conditionsOnHome(v *Visit) (rows []attentionRow) {
+	if !v.Open(&HealthPage) {
+		for _, c := range v.Conditions() {
 			rows = append(rows, attentionRow{What: cmp.Or(c.Stops, c.What), Href: "#main", Tone: "bad", Count: 1})
 		}
 		return rows
 	}
-	address := Root + healthPage.path
-	health, err := cmp.Or(v.administrator, v.api).Health(v.Context())
+	address := Root + HealthPage.Path
+	health, err := cmp.Or(v.Administrator, v.API).Health(v.Context())
 	if err != nil { // Health says why
-		return []attentionRow{{What: v.say("health.missing"), Href: address, Tone: "bad", Count: 1}}
+		return []attentionRow{{What: v.Say("health.missing"), Href: address, Tone: "bad", Count: 1}}
 	}
 	for _, c := range health.Conditions {
 		c.Subject = "" // a month of missing statements is one row
-		found := v.conditionRow(&c)
+		found := v.ConditionRow(&c)
 		row := attentionRow{What: cmp.Or(found.Stops, found.What), Href: address, Tone: "wait", Count: 1}
 		if found.Fails {
 			row.Tone = "bad"
@@ -73,49 +73,51 @@ func conditionsOnHome(v *visit) (rows []attentionRow) {
 	return rows
 }
 
-func (v *visit) conditionRow(c *types.Condition) conditionRow {
-	row := conditionRow{Name: c.Name, Subject: c.Subject, Remedy: c.Fix, Detail: c.Detail, Fails: c.Severity == "failure" || c.Stops != ""}
-	parts := []string{c.Summary, railtext.Name(string(v.lang), c.Rail), c.Subject}
-	if name := "condition." + c.Name; hasText(name) {
-		parts[0], row.Remedy = v.say(name), v.say(name+".fix")
+// ConditionRow describes a condition.
+func (v *Visit) ConditionRow(c *types.Condition) ConditionRow {
+	row := ConditionRow{Name: c.Name, Subject: c.Subject, Remedy: c.Fix, Detail: c.Detail, Fails: c.Severity == "failure" || c.Stops != ""}
+	parts := []string{c.Summary, railtext.Name(string(v.Lang), c.Rail), c.Subject}
+	if name := "condition." + c.Name; HasText(name) {
+		parts[0], row.Remedy = v.Say(name), v.Say(name+".fix")
 	}
-	row.Remedy = cmp.Or(railtext.ExplainLack(string(v.lang), c.Fix), row.Remedy)
+	row.Remedy = cmp.Or(railtext.ExplainLack(string(v.Lang), c.Fix), row.Remedy)
 	if c.Cause != "" {
-		parts = append(parts, railtext.Cause(string(v.lang), c.Cause))
+		parts = append(parts, railtext.Cause(string(v.Lang), c.Cause))
 	}
 	row.What = strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), " · ")
 	if c.Stops != "" {
-		row.Stops = v.say("condition.stops." + c.Stops)
+		row.Stops = v.Say("condition.stops." + c.Stops)
 	}
 	return row
 }
 
 // backupAlert is that of Options.BackupAlert, unless the console has no message for it.
 func (c *Console) backupAlert() string {
-	if alert := c.o.BackupAlert(); slices.Contains([]string{"overdue", "waiting", "replaced", "recovering"}, alert) {
+	if alert := c.Options.BackupAlert(); slices.Contains([]string{"overdue", "waiting", "replaced", "recovering"}, alert) {
 		return alert
 	}
 	return ""
 }
 
-func hasCondition(v *visit, name string) bool {
-	return slices.ContainsFunc(v.conditions(), func(c conditionRow) bool { return c.Name == name })
+// HasCondition reports whether the page shows a condition.
+func HasCondition(v *Visit, name string) bool {
+	return slices.ContainsFunc(v.Conditions(), func(c ConditionRow) bool { return c.Name == name })
 }
 
 // noteBackupOutage says that a payout waits for the backup, and offers to cancel it meanwhile.
-func noteBackupOutage(v *visit, view *paymentView) {
+func noteBackupOutage(v *Visit, view *PaymentView) {
 	state := domain.PayoutState(view.Payout.Status)
 	if state != domain.Authorized && state != domain.Submitted {
 		return
 	}
-	if !hasCondition(v, "backup_waiting") {
+	if !HasCondition(v, "backup_waiting") {
 		return
 	}
 	if state == domain.Submitted {
-		view.Now = v.say("payment.now.backup.submitted")
+		view.Now = v.Say("payment.now.backup.submitted")
 		return
 	}
-	view.Now = v.say("payment.now.backup")
-	mine := v.isCaller(view.Payout.RequestedBy) || v.caller.Role == string(domain.RoleOwner)
-	view.Cancel = mine && v.can("cancel-payout")
+	view.Now = v.Say("payment.now.backup")
+	mine := v.IsCaller(view.Payout.RequestedBy) || v.Caller.Role == string(domain.RoleOwner)
+	view.Cancel = mine && v.Can("cancel-payout")
 }

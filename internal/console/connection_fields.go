@@ -14,15 +14,15 @@ import (
 const lowBalanceSetting = "low"
 
 // completeLowBalance reads a bare amount in the shops' currency, if they share one.
-func completeLowBalance(v *visit, settings map[string]string) error {
+func completeLowBalance(v *Visit, settings map[string]string) error {
 	if settings[lowBalanceSetting] == "" {
 		return nil
 	}
-	currencies, err := allCurrencies(v)
+	currencies, err := AllCurrencies(v)
 	if err != nil || len(currencies) != 1 {
 		return err
 	}
-	amount, unreadable := typedAmount(settings[lowBalanceSetting], domain.Currency(currencies[0]))
+	amount, unreadable := TypedAmount(settings[lowBalanceSetting], domain.Currency(currencies[0]))
 	if unreadable == nil && !amount.Negative { // anything else is for the connection to judge
 		settings[lowBalanceSetting] = amount.Text + " " + currencies[0]
 	}
@@ -31,17 +31,17 @@ func completeLowBalance(v *visit, settings map[string]string) error {
 
 // wrongSetting returns the error of the field that a connection's findings blame, or nil. An error about
 // a setting has the form "NAME: why".
-func wrongSetting(v *visit, settings []types.ConnectionSetting, findings []types.RailTrial) error {
+func wrongSetting(v *Visit, settings []types.ConnectionSetting, findings []types.RailTrial) error {
 	for _, f := range findings {
 		for _, s := range settings {
 			_, why, blamed := strings.Cut(": "+f.Tell, ": "+s.Name+": ")
 			if blamed && !f.OK && f.What != "response" {
-				field := settingPrefix + s.Name
-				text := v.invalidValue(field, types.Mistake{Message: why})
-				if v.lang != explain.English {
-					text = cmp.Or(railtext.ConnectionError(string(v.lang), f.Tell), text)
+				field := SettingPrefix + s.Name
+				text := v.InvalidValue(field, types.Mistake{Message: why})
+				if v.Lang != explain.English {
+					text = cmp.Or(railtext.ConnectionError(string(v.Lang), f.Tell), text)
 				}
-				return &mistake{text: text, field: &fieldError{names: []string{field}, text: text}}
+				return &Mistake{Text: text, Field: &FieldError{Names: []string{field}, Text: text}}
 			}
 		}
 	}

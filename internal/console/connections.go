@@ -15,19 +15,20 @@ import (
 	"github.com/amends-ledger/amends/internal/text/railtext"
 )
 
+// The connections' address, and their forms' fields.
 const (
-	connectionsPath = "/platform/connections"
-	settingPrefix   = "set." // of the form's field for a provider's setting
+	ConnectionsPath = "/platform/connections"
+	SettingPrefix   = "set." // of the form's field for a provider's setting
 )
 
 // connectionsHandler lists the ledger's providers by purpose.
-var connectionsHandler = handler{
-	of: &connectionsPage, actions: []string{"confirm_sms"},
-	get: showConnections,
-	post: func(v *visit) (any, error) {
+var connectionsHandler = Handler{
+	Of: &ConnectionsPage, Actions: []string{"confirm_sms"},
+	Get: showConnections,
+	Post: func(v *Visit) (any, error) {
 		err := confirmTestSMS(v)
 		if err == nil {
-			return v.goOn(Root + connectionsPath)
+			return v.GoOn(Root + ConnectionsPath)
 		}
 		view, failed := showConnections(v)
 		return view, cmp.Or(failed, err)
@@ -37,11 +38,11 @@ var connectionsHandler = handler{
 type connectionsView struct {
 	Groups []*connectionGroup
 	SMS    types.SMSProvider
-	Form   *form
+	Form   *Form
 }
 
-func showConnections(v *visit) (any, error) {
-	all, err := v.api.Connections(v.Context(), client.SkipLeftovers())
+func showConnections(v *Visit) (any, error) {
+	all, err := v.API.Connections(v.Context(), client.SkipLeftovers())
 	if err != nil {
 		return nil, err
 	}
@@ -57,21 +58,21 @@ func showConnections(v *visit) (any, error) {
 	for _, c := range all.Connections {
 		byKind[c.Kind].Saved = append(byKind[c.Kind].Saved, c)
 	}
-	sms, err := v.api.SMSProvider(v.Context())
-	return &connectionsView{Groups: groups, SMS: sms, Form: v.newForm()}, err
+	sms, err := v.API.SMSProvider(v.Context())
+	return &connectionsView{Groups: groups, SMS: sms, Form: v.NewForm()}, err
 }
 
 // confirmTestSMS submits the form of the template "sms-test".
-func confirmTestSMS(v *visit) error {
-	code := v.text("test_code")
+func confirmTestSMS(v *Visit) error {
+	code := v.Text("test_code")
 	v.PostForm.Del("test_code") // no page repeats a code
 	if code != "" {
-		result, err := v.api.ConfirmTestSMS(v.Context(), code)
+		result, err := v.API.ConfirmTestSMS(v.Context(), code)
 		if err != nil || result.OK {
 			return err
 		}
 	}
-	return v.wrongField("test_code", "sms.test.wrong")
+	return v.WrongField("test_code", "sms.test.wrong")
 }
 
 type connectionGroup struct {
@@ -81,28 +82,28 @@ type connectionGroup struct {
 }
 
 // connectHandler adds or changes a connection. Its form is made of the kind's declared settings.
-var connectHandler = handler{
-	of: &connectPage, actions: []string{"save", "remove", "recovery_key"},
-	get: func(v *visit) (any, error) {
+var connectHandler = Handler{
+	Of: &ConnectPage, Actions: []string{"save", "remove", "recovery_key"},
+	Get: func(v *Visit) (any, error) {
 		view, err := connectForm(v)
 		if err != nil {
 			return nil, err
 		}
 		return view, nil
 	},
-	post: func(v *visit) (any, error) {
+	Post: func(v *Visit) (any, error) {
 		view, err := connectForm(v)
 		if err != nil {
 			return nil, err
 		}
 		var result types.ConnectionResult
 		password := "password"
-		switch v.action() {
+		switch v.Action() {
 		case "recovery_key":
 			return downloadRecoveryKey(v, view)
 		case "remove":
 			password = "remove_password"
-			result, err = v.api.RemoveConnection(v.Context(), types.ConnectionRemove{Kind: view.Kind, Name: view.Saved.Name, Verification: proof(v, "remove_")})
+			result, err = v.API.RemoveConnection(v.Context(), types.ConnectionRemove{Kind: view.Kind, Name: view.Saved.Name, Verification: proof(v, "remove_")})
 		default:
 			result, err = saveConnection(v, view)
 		}
@@ -115,21 +116,21 @@ var connectHandler = handler{
 		}
 		switch {
 		case err != nil:
-			return view, passwordError(v, password, err)
+			return view, PasswordError(v, password, err)
 		case view.TopUps != nil:
-			return view, v.wrongField("keep_top_ups", "golive.top_ups.tick")
+			return view, v.WrongField("keep_top_ups", "golive.top_ups.tick")
 		case !result.Changed:
-			return view, v.wrong("connect.failed")
+			return view, v.Wrong("connect.failed")
 		case slices.ContainsFunc(result.Findings, func(f types.RailTrial) bool { return f.What == "warning" || !f.OK }):
 			return view, nil
 		}
-		return v.goTo(Root + connectionsPath)
+		return v.GoTo(Root + ConnectionsPath)
 	},
 }
 
 type connectView struct {
 	types.ConnectionKind
-	Form        *form
+	Form        *Form
 	Saved       types.Connection // zero for a new one
 	Checkout    string           // what must not change, because the shop's checkout uses it
 	Checklist   []string
@@ -151,10 +152,10 @@ type settingField struct {
 	Optional           bool
 }
 
-func (c *connectView) title(v *visit) string { return v.say("connect.kind." + c.Kind) }
+func (c *connectView) PageTitle(v *Visit) string { return v.Say("connect.kind." + c.Kind) }
 
 // editedConnection is the name that the submitted form or the query gives, or else the kind. It is "" for a new connection.
-func editedConnection(v *visit, kind string) string {
+func editedConnection(v *Visit, kind string) string {
 	query := v.URL.Query()
 	switch {
 	case v.PostForm.Has("saved"):
@@ -165,8 +166,8 @@ func editedConnection(v *visit, kind string) string {
 	return cmp.Or(query.Get("name"), kind)
 }
 
-func connectForm(v *visit) (*connectView, error) {
-	all, err := v.api.Connections(v.Context(), client.SkipLeftovers())
+func connectForm(v *Visit) (*connectView, error) {
+	all, err := v.API.Connections(v.Context(), client.SkipLeftovers())
 	if err != nil {
 		return nil, err
 	}
@@ -174,7 +175,7 @@ func connectForm(v *visit) (*connectView, error) {
 	if i < 0 {
 		return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 	}
-	view := &connectView{ConnectionKind: all.Kinds[i], Form: v.newForm(), Password: v.caller.User != ""}
+	view := &connectView{ConnectionKind: all.Kinds[i], Form: v.NewForm(), Password: v.Caller.User != ""}
 	edited := editedConnection(v, view.Kind)
 	for _, c := range all.Connections {
 		if c.Kind == view.Kind && (!view.Several || c.Name == edited) {
@@ -182,29 +183,29 @@ func connectForm(v *visit) (*connectView, error) {
 		}
 		view.NameTaken = view.NameTaken || c.Kind == view.Kind && c.Name == c.Kind
 	}
-	if v.administrator != nil {
-		factor, err := v.merchant.SecondFactor(v.Context())
+	if v.Administrator != nil {
+		factor, err := v.Merchant.SecondFactor(v.Context())
 		view.Factor = err == nil && factor.Enrolled // the password works in any case
 	}
-	if name := "connect.checkout." + view.Kind; hasText(name) {
-		view.Checkout = v.say(name)
+	if name := "connect.checkout." + view.Kind; HasText(name) {
+		view.Checkout = v.Say(name)
 	}
-	for n := 1; hasText(fmt.Sprint("connect.step.", view.Kind, ".", n)); n++ {
-		view.Checklist = append(view.Checklist, v.say(fmt.Sprint("connect.step.", view.Kind, ".", n)))
+	for n := 1; HasText(fmt.Sprint("connect.step.", view.Kind, ".", n)); n++ {
+		view.Checklist = append(view.Checklist, v.Say(fmt.Sprint("connect.step.", view.Kind, ".", n)))
 	}
 	for _, s := range view.Settings {
 		f := settingField{ConnectionSetting: s, Optional: !s.Required, Value: view.Saved.Settings[s.Name], Stored: slices.Contains(view.Saved.Secrets, s.Name)}
 		if s.Name == "language" && view.Saved.Kind == "" {
-			f.Value = string(v.lang)
+			f.Value = string(v.Lang)
 		} else if lang, ok := explain.Parse(f.Value); s.Name == "language" && ok {
 			f.Value = string(lang)
 		}
-		f.Label = v.say(settingLabel(view.Kind, s.Name))
+		f.Label = v.Say(settingLabel(view.Kind, s.Name))
 		switch {
-		case s.Secret && v.text(settingPrefix+s.Name) != "": // a refused form comes back without it
-			f.Help, f.Required = v.say("connect.again"), true
+		case s.Secret && v.Text(SettingPrefix+s.Name) != "": // a refused form comes back without it
+			f.Help, f.Required = v.Say("connect.again"), true
 		case f.Stored:
-			f.Help, f.Required = v.say("connect.stored"), false
+			f.Help, f.Required = v.Say("connect.stored"), false
 		case view.Saved.Kind == "" && view.Kind == "alipay" && s.Name == "scene": // only merchants from before 2026 do without
 			f.Value, f.Required, f.Optional = cmp.Or(f.Value, usualAlipayScene), true, false
 		}
@@ -221,67 +222,67 @@ const usualAlipayScene = "企业退款"
 
 // settingLabel names the message of a setting: the kind's own, or one that kinds share.
 func settingLabel(kind, setting string) string {
-	if own := "connect.set." + kind + "." + setting; hasText(own) {
+	if own := "connect.set." + kind + "." + setting; HasText(own) {
 		return own
 	}
 	return "connect.set." + setting
 }
 
-func saveConnection(v *visit, view *connectView) (types.ConnectionResult, error) {
-	e, err := v.editIn("content", view)
+func saveConnection(v *Visit, view *connectView) (types.ConnectionResult, error) {
+	e, err := v.EditIn("content", view)
 	for _, s := range view.Settings {
 		if s.Secret { // no page may repeat it
-			defer v.PostForm.Del(settingPrefix + s.Name)
+			defer v.PostForm.Del(SettingPrefix + s.Name)
 		}
 	}
 	if err != nil {
 		return types.ConnectionResult{}, err
 	}
-	if removed := v.text("saved") != "" && view.Saved.Kind == ""; removed || e.overtaken("merchants") {
-		return types.ConnectionResult{}, errStaleForm()
+	if removed := v.Text("saved") != "" && view.Saved.Kind == ""; removed || e.Overtaken("merchants") {
+		return types.ConnectionResult{}, ErrStaleForm()
 	}
-	save := enteredConnection(e.form, view)
+	save := enteredConnection(e.Form, view)
 	if err := completeLowBalance(v, save.Settings); err != nil {
 		return types.ConnectionResult{}, err
 	}
-	return v.api.SaveConnection(v.Context(), save)
+	return v.API.SaveConnection(v.Context(), save)
 }
 
-func enteredConnection(v *visit, view *connectView) types.ConnectionSave {
-	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.text("phone"), Verification: proof(v, ""), KeepTopUps: v.text("keep_top_ups") != ""}
+func enteredConnection(v *Visit, view *connectView) types.ConnectionSave {
+	save := types.ConnectionSave{Replace: view.Saved.Kind != "", Phone: v.Text("phone"), Verification: proof(v, ""), KeepTopUps: v.Text("keep_top_ups") != ""}
 	save.ConnectionSettings = types.ConnectionSettings{
-		Kind: view.Kind, Name: cmp.Or(view.Saved.Name, v.text("name")), Settings: map[string]string{},
-		ClaimsOnly: v.text("claims_only") != "", Closed: v.text("closed") != "",
+		Kind: view.Kind, Name: cmp.Or(view.Saved.Name, v.Text("name")), Settings: map[string]string{},
+		ClaimsOnly: v.Text("claims_only") != "", Closed: v.Text("closed") != "",
 	}
 	save.Clear = v.PostForm["clear"]
-	for id := range strings.SplitSeq(v.text("merchants"), "\n") {
+	for id := range strings.SplitSeq(v.Text("merchants"), "\n") {
 		if id = strings.TrimSpace(id); id != "" {
 			save.Merchants = append(save.Merchants, id)
 		}
 	}
 	for _, s := range view.Settings {
-		save.Settings[s.Name] = v.text(settingPrefix + s.Name)
+		save.Settings[s.Name] = v.Text(SettingPrefix + s.Name)
 		if s.Name == "language" {
-			save.Settings[s.Name] = cmp.Or(save.Settings[s.Name], string(v.lang))
+			save.Settings[s.Name] = cmp.Or(save.Settings[s.Name], string(v.Lang))
 		}
 	}
 	return save
 }
 
 // proof reads the fields of the template "administrator-proof".
-func proof(v *visit, prefix string) types.AdministratorProof {
-	return types.AdministratorProof{Password: v.PostFormValue(prefix + "password"), Code: v.text(prefix + "code")}
+func proof(v *Visit, prefix string) types.AdministratorProof {
+	return types.AdministratorProof{Password: v.PostFormValue(prefix + "password"), Code: v.Text(prefix + "code")}
 }
 
-func downloadRecoveryKey(v *visit, view *connectView) (any, error) {
-	key, err := v.api.RecoveryKey(v.Context(), proof(v, "key_"))
+func downloadRecoveryKey(v *Visit, view *connectView) (any, error) {
+	key, err := v.API.RecoveryKey(v.Context(), proof(v, "key_"))
 	if err != nil {
-		return view, passwordError(v, "key_password", err)
+		return view, PasswordError(v, "key_password", err)
 	}
-	v.w.Header().Set("Content-Type", "application/json")
-	v.w.Header().Set("Content-Disposition", `attachment; filename="amends-recovery-key.json"`)
-	_, _ = v.w.Write([]byte(key.Content)) // it can be downloaded again
-	return answered{}, nil
+	v.Writer.Header().Set("Content-Type", "application/json")
+	v.Writer.Header().Set("Content-Disposition", `attachment; filename="amends-recovery-key.json"`)
+	_, _ = v.Writer.Write([]byte(key.Content)) // it can be downloaded again
+	return Answered{}, nil
 }
 
 // unverified reports whether a check got no result. It fails no test, but has not passed either.
@@ -308,7 +309,7 @@ func trialName(what string) string {
 	if strings.Contains(what, "key") || strings.Contains(what, "cert") {
 		what = "keys"
 	}
-	if name := "test.what." + what[strings.LastIndex(what, " ")+1:]; hasText(name) {
+	if name := "test.what." + what[strings.LastIndex(what, " ")+1:]; HasText(name) {
 		return name
 	}
 	return "test.what"
@@ -316,13 +317,14 @@ func trialName(what string) string {
 
 // troubleText explains a provider's error on a Chinese page.
 func troubleText(lang explain.Lang, text string) string {
-	if startsInChinese(text) { // an SMS failure is translated already
+	if StartsInChinese(text) { // an SMS failure is translated already
 		return text
 	}
-	return cmp.Or(railtext.ConnectionError(string(lang), text), say(lang, "test.unknown"))
+	return cmp.Or(railtext.ConnectionError(string(lang), text), Say(lang, "test.unknown"))
 }
 
-func startsInChinese(text string) bool {
+// StartsInChinese reports whether a text begins with a Han character.
+func StartsInChinese(text string) bool {
 	first, _ := utf8.DecodeRuneInString(text)
 	return unicode.Is(unicode.Han, first)
 }

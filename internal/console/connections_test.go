@@ -29,16 +29,16 @@ func (backupBySetting) List(context.Context) (types.Connections, error) {
 
 func TestBackupBySettingCountsAndOffersItsKey(t *testing.T) {
 	t.Parallel()
-	admin := newSiteWith(t, func(o *api.Options) { o.Upkeep.Connections = backupBySetting{} }, nil).as(apitest.Platform)
-	const keyPage = Root + connectionsPath + "/s3"
+	admin := NewSiteWith(t, func(o *api.Options) { o.Upkeep.Connections = backupBySetting{} }, nil).BrowserAs(apitest.Platform)
+	const keyPage = Root + ConnectionsPath + "/s3"
 	for path, c := range map[string]struct{ has, lacks string }{
-		Root + connectionsPath:  {keyPage + `"`, "?new=1"},
+		Root + ConnectionsPath:  {keyPage + `"`, "?new=1"},
 		keyPage:                 {`id="recovery-key"`, `id="save"`},
 		Root + "/platform/live": {`id="go-live"`, "Without a backup bucket"},
 	} {
-		if html := admin.get(path).html; !strings.Contains(html, c.has) || strings.Contains(html, c.lacks) {
+		if html := admin.Get(path).HTML; !strings.Contains(html, c.has) || strings.Contains(html, c.lacks) {
 			t.Errorf("%s must have %s, and not %s:\n%s", path, c.has, c.lacks, html)
 		}
 	}
-	admin.get(Root+"/platform/live").has(t, "No backup opens without the recovery key")
+	admin.Get(Root+"/platform/live").Has(t, "No backup opens without the recovery key")
 }

@@ -69,20 +69,20 @@ type DemoLogin struct {
 
 // Console is an http.Handler for Root and all below. It may be called concurrently.
 type Console struct {
-	o       Options
-	pages   []page
-	assets  *assets
-	screens map[string]pageTemplate // by language and template
-	posts   []string                // the paths below Root that accept a form. TestForms must reach each one
-	mux     *http.ServeMux
-	guard   *http.CrossOriginProtection
-	now     func() time.Time
+	Options   Options
+	Pages     []Page
+	assets    *assets
+	Templates map[string]pageTemplate // by language and template
+	Posts     []string                // the paths below Root that accept a form. TestForms must reach each one
+	Mux       *http.ServeMux
+	guard     *http.CrossOriginProtection
+	Now       func() time.Time
 
-	exportSoon, warningsTimeout, viewWait time.Duration // tests raise them, so that they do not depend on speed
+	ExportSoon, WarningsTimeout, ViewWait time.Duration // tests raise them, so that they do not depend on speed
 }
 
-// newShell makes a console of its screens. shared has the templates/parts*.html that several of them use.
-func newShell(o Options, shared fs.FS, screens []screen) (*Console, error) {
+// Assemble makes a console of its screens. shared has the templates/parts*.html that several of them use.
+func Assemble(o Options, shared fs.FS, screens []Screen) (*Console, error) {
 	if o.API == nil {
 		return nil, errors.New("console: Options.API is required")
 	}
@@ -95,55 +95,55 @@ func newShell(o Options, shared fs.FS, screens []screen) (*Console, error) {
 	if o.Steps == nil {
 		o.Steps = &memorySteps{now: o.Clock.Now}
 	}
-	c := &Console{o: o, mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), now: o.Clock.Now}
-	c.exportSoon, c.warningsTimeout, c.viewWait = exportSoon, warningsTimeout, viewWait
+	c := &Console{Options: o, Mux: http.NewServeMux(), guard: http.NewCrossOriginProtection(), Now: o.Clock.Now}
+	c.ExportSoon, c.WarningsTimeout, c.ViewWait = exportSoon, warningsTimeout, viewWait
 	var err error
-	if c.pages, err = handledPages(screens); err != nil {
+	if c.Pages, err = HandledPages(screens); err != nil {
 		return nil, err
 	}
 	if c.assets, err = loadAssets(); err != nil {
 		return nil, err
 	}
-	if err = c.parse(templateFiles, shared, screens); err != nil {
+	if err = c.ParseTemplates(TemplateFiles, shared, screens); err != nil {
 		return nil, err
 	}
 	return c, c.routes(screens)
 }
 
 // routes are the pages of the table, and what is none of them.
-func (c *Console) routes(screens []screen) error {
+func (c *Console) routes(screens []Screen) error {
 	all := map[string]http.HandlerFunc{
-		"GET /static/{name}": c.assets.serve, "GET /live": c.live, "POST /language": c.chooseLanguage, "POST /step-up": c.stepUp,
+		"GET /static/{name}": c.assets.serve, "GET /live": c.Live, "POST /language": c.chooseLanguage, "POST /step-up": c.stepUp,
 	}
 	for _, s := range screens {
-		if s.routes == nil {
+		if s.Routes == nil {
 			continue
 		}
-		own, err := s.routes(c)
+		own, err := s.Routes(c)
 		if err != nil {
 			return err
 		}
 		maps.Copy(all, own)
 	}
-	for i := range c.pages {
-		p := &c.pages[i]
-		all["GET "+p.path] = func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) }
-		if p.post != nil {
-			all["POST "+p.path] = all["GET "+p.path]
+	for i := range c.Pages {
+		p := &c.Pages[i]
+		all["GET "+p.Path] = func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, p) }
+		if p.Post != nil {
+			all["POST "+p.Path] = all["GET "+p.Path]
 		}
 	}
 	for pattern, serve := range all {
 		method, path, _ := strings.Cut(pattern, " ")
-		c.mux.HandleFunc(method+" "+Root+path, serve)
+		c.Mux.HandleFunc(method+" "+Root+path, serve)
 		if method == http.MethodPost {
-			c.posts = append(c.posts, path)
+			c.Posts = append(c.Posts, path)
 		}
 	}
-	c.mux.HandleFunc("GET "+panel.Path, c.panelFrame)
-	c.mux.HandleFunc(Root+"/pay/{payout}", toPayout)
-	c.mux.HandleFunc(Root+"/records/{payout}/link", toPayout)
-	c.mux.HandleFunc(Root+"/", func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, &home) })
-	c.mux.HandleFunc(Root, func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, &home) })
+	c.Mux.HandleFunc("GET "+panel.Path, c.panelFrame)
+	c.Mux.HandleFunc(Root+"/pay/{payout}", toPayout)
+	c.Mux.HandleFunc(Root+"/records/{payout}/link", toPayout)
+	c.Mux.HandleFunc(Root+"/", func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, &home) })
+	c.Mux.HandleFunc(Root, func(w http.ResponseWriter, r *http.Request) { c.visit(w, r, &home) })
 	return nil
 }
 
@@ -151,13 +151,13 @@ func (c *Console) routes(screens []screen) error {
 const ownContent = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self' data:; connect-src 'self'; " +
 	"form-action 'self'; base-uri 'none'; "
 
-// contentPolicy is that of every page but the pay panel.
-const contentPolicy = ownContent + "frame-ancestors 'none'"
+// ContentPolicy is that of every page but the pay panel.
+const ContentPolicy = ownContent + "frame-ancestors 'none'"
 
 // ServeHTTP implements http.Handler.
 func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()
-	h.Set("Content-Security-Policy", contentPolicy)
+	h.Set("Content-Security-Policy", ContentPolicy)
 	h.Set("X-Content-Type-Options", "nosniff")
 	// With no-referrer, forms would carry "Origin: null", which the guard refuses unless the browser
 	// also sends Sec-Fetch-Site. Over plain HTTP none does.
@@ -172,14 +172,14 @@ func (c *Console) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.Method == http.MethodPost {
 		readSubmittedForm(w, r)
 	}
-	c.mux.ServeHTTP(w, r)
+	c.Mux.ServeHTTP(w, r)
 }
 
 // readSubmittedForm makes FormValue read the body alone. A form without an action is sent to the address
 // that filled it in, and net/http would prefer that address's values to those of a multipart body.
 func readSubmittedForm(w http.ResponseWriter, r *http.Request) {
-	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
-	_ = r.ParseMultipartForm(maxForm) // an unreadable form has no fields, which each page reports
+	r.Body = http.MaxBytesReader(w, r.Body, MaxForm)
+	_ = r.ParseMultipartForm(MaxForm) // an unreadable form has no fields, which each page reports
 	r.Form = maps.Clone(r.PostForm)
 }
 

@@ -16,36 +16,36 @@ type coverView struct {
 	Sets bool
 }
 
-func coverOf(v *visit) (*coverView, error) {
-	p, err := v.nextPolicy()
+func coverOf(v *Visit) (*coverView, error) {
+	p, err := v.NextPolicy()
 	if err != nil || p.SMSCoverMax == nil {
 		return nil, err
 	}
 	most := types.SMSCover{
 		Total: types.Money{Amount: p.SMSCoverMax.Amount(), Currency: string(p.SMSCoverMax.Currency)}, Minutes: cmp.Or(p.SMSCoverMinutesMax, domain.DefaultSMSCoverMinutesMax),
 	}
-	return &coverView{Now: v.about.SMSCover, Most: most, Sets: v.can("set-sms-cover")}, nil
+	return &coverView{Now: v.About.SMSCover, Most: most, Sets: v.Can("set-sms-cover")}, nil
 }
 
-// offersCover reports whether the form that opens the service asks about a cover.
-func offersCover(v *visit, p *domain.Policy) bool {
-	neverOpened := v.about.Service.State == "" || v.about.Service.State == "none"
+// OffersCover reports whether the form that opens the service asks about a cover.
+func OffersCover(v *Visit, p *domain.Policy) bool {
+	neverOpened := v.About.Service.State == "" || v.About.Service.State == "none"
 	return neverOpened && p.SMSCoverMax != nil
 }
 
-// openingTyped is what a form says on opening the service.
-func openingTyped(v *visit) types.ServiceOpen {
+// OpeningTyped is what a form says on opening the service.
+func OpeningTyped(v *Visit) types.ServiceOpen {
 	return types.ServiceOpen{Agreement: v.PostFormValue("agreement"), TextHash: v.PostFormValue("text_hash"), SMSCover: v.PostFormValue("sms_cover") != ""}
 }
 
-func setCover(v *visit) (any, error) {
-	e, err := v.edit()
+func setCover(v *Visit) (any, error) {
+	e, err := v.Edit()
 	if err != nil {
 		return nil, err
 	}
-	cover := types.SMSCover{Total: types.Money{Amount: "0", Currency: v.about.Profile.Currency}}
-	if text := e.form.text("cover_total"); !isZero(types.Money{Amount: text}) {
-		if cover.Total, err = money(v, text); err != nil {
+	cover := types.SMSCover{Total: types.Money{Amount: "0", Currency: v.About.Profile.Currency}}
+	if text := e.Form.Text("cover_total"); !IsZero(types.Money{Amount: text}) {
+		if cover.Total, err = Money(v, text); err != nil {
 			return nil, err
 		}
 		view, err := coverOf(v)
@@ -53,15 +53,15 @@ func setCover(v *visit) (any, error) {
 			return nil, err
 		}
 		if view == nil {
-			return nil, v.wrong("problem.action")
+			return nil, v.Wrong("problem.action")
 		}
-		if cover.Minutes, err = strconv.Atoi(pasted.Number(e.form.text("cover_minutes"))); err != nil || cover.Minutes < 1 || cover.Minutes > view.Most.Minutes {
-			return nil, v.wrongField("cover_minutes", "team.cover.minutes.wrong", "minutes", view.Most.Minutes)
+		if cover.Minutes, err = strconv.Atoi(pasted.Number(e.Form.Text("cover_minutes"))); err != nil || cover.Minutes < 1 || cover.Minutes > view.Most.Minutes {
+			return nil, v.WrongField("cover_minutes", "team.cover.minutes.wrong", "minutes", view.Most.Minutes)
 		}
 	}
-	answer, err := v.merchant.SetSMSCover(v.Context(), cover, v.key(""))
-	if err := e.saved(answer.Replayed, err); err != nil {
+	answer, err := v.Merchant.SetSMSCover(v.Context(), cover, v.Key(""))
+	if err := e.Saved(answer.Replayed, err); err != nil {
 		return nil, err
 	}
-	return v.goTo(Root + "/team")
+	return v.GoTo(Root + "/team")
 }

@@ -21,27 +21,27 @@ import (
 // Who keeps the books finds a payout, opens its story, and downloads the month for a
 // spreadsheet, which opens the file and has the rows of the page.
 func TestStoryExport(t *testing.T) {
-	s := newSiteWith(t, func(o *api.Options) {
+	s := NewSiteWith(t, func(o *api.Options) {
 		o.ExportFormats = api.ExportFormats()
 		o.ExportFormats["xlsx"] = func(bool) export.Format { return xlsx.Format() }
 	}, nil)
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	first, second := s.pay("o1", "12.30"), s.pay("o2", "4.00")
-	c := newChrome(t, s)
-	for _, l := range []look{{desk, "zh-Hans", true, true}, {phone, "en", false, false}} {
-		b := c.tab(l)
-		b.as("owner")
-		b.open("/console/records")
-		b.fill("search", "o1")
-		b.press(`.toolbar > button`)
-		b.press(`a[href="/console/records/` + first + `"]`)
-		b.sound("story-export-1-story")
-		if steps := ask[int](b, `document.querySelectorAll('.story > li').length`); steps != 2 { // the request and the payment
+	first, second := s.Pay("o1", "12.30"), s.Pay("o2", "4.00")
+	c := NewChrome(t, s)
+	for _, l := range []Look{{Width: Desk, Lang: "zh-Hans", Dark: true, Script: true}, {Width: Phone, Lang: "en", Dark: false, Script: false}} {
+		b := c.Tab(l)
+		b.As("owner")
+		b.Open("/console/records")
+		b.Fill("search", "o1")
+		b.Press(`.toolbar > button`)
+		b.Press(`a[href="/console/records/` + first + `"]`)
+		b.Sound("story-export-1-story")
+		if steps := Ask[int](b, `document.querySelectorAll('.story > li').length`); steps != 2 { // the request and the payment
 			t.Errorf("the story has %d steps", steps)
 		}
-		b.open("/console/records?status=PAID")
+		b.Open("/console/records?status=PAID")
 		file, err := os.ReadFile(exportIn(b, "csv"))
 		if err != nil {
 			t.Fatal(err)
@@ -83,11 +83,11 @@ func wants(t *testing.T, rows [][]string, err error, payouts ...string) {
 }
 
 // exportIn presses the button of a file format, and returns the path of the downloaded file.
-func exportIn(b *tab, format string) string {
-	b.t.Helper()
-	path := download.File(b, b.t, func() { b.choose(`[data-file] button[value="` + format + `"]`) })
+func exportIn(b *Tab, format string) string {
+	b.T.Helper()
+	path := download.File(b, b.T, func() { b.Choose(`[data-file] button[value="` + format + `"]`) })
 	if filepath.Ext(path) != "."+format {
-		b.t.Errorf("the %s export is named %s", format, filepath.Base(path))
+		b.T.Errorf("the %s export is named %s", format, filepath.Base(path))
 	}
 	return path
 }

@@ -10,17 +10,17 @@ import (
 
 func TestStaleFormChangesOnlyWhatWasEdited(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	stale := s.wang.get(standardPolicy)
-	s.wang.confirmed(s.wang.act(standardPolicy, "limits", "amount_max", "250", "firm", "yes"))
-	s.wang.confirmed(s.wang.act(standardPolicy, "reasons", "new_reason", "Crushed parcel"))
-	reasons := s.latestPolicy().ReasonsAllowed
+	s := NewClearingSite(t)
+	stale := s.Wang.Get(StandardPolicy)
+	s.Wang.Confirmed(s.Wang.Act(StandardPolicy, "limits", "amount_max", "250", "firm", "yes"))
+	s.Wang.Confirmed(s.Wang.Act(StandardPolicy, "reasons", "new_reason", "Crushed parcel"))
+	reasons := s.LatestPolicy().ReasonsAllowed
 
-	mistyped := s.wang.pressOn(stale, "limits", "order_count_max", "x").hasStatus(t, http.StatusUnprocessableEntity)
-	s.wang.confirmed(s.wang.pressOn(mistyped, "limits", "order_count_max", "7"))
-	s.wang.confirmed(s.wang.pressOn(stale, "reasons", "label.quality", "Defect"))
+	mistyped := s.Wang.PressOn(stale, "limits", "order_count_max", "x").HasStatus(t, http.StatusUnprocessableEntity)
+	s.Wang.Confirmed(s.Wang.PressOn(mistyped, "limits", "order_count_max", "7"))
+	s.Wang.Confirmed(s.Wang.PressOn(stale, "reasons", "label.quality", "Defect"))
 
-	p := s.latestPolicy()
+	p := s.LatestPolicy()
 	if p.OrderCountMax != 7 || p.ReasonLabels["quality"] != "Defect" {
 		t.Errorf("the edits were lost: %+v", p)
 	}

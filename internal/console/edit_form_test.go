@@ -79,7 +79,7 @@ func TestFormsSaveOnlyWhatWasEdited(t *testing.T) {
 
 	s, places := newEditedSite(t)
 	for _, row := range staleEdits {
-		address := withMerchant(Root+places.Replace(row.address), "m1")
+		address := WithMerchant(Root+places.Replace(row.address), "m1")
 		stale := editForm(s, address, row.action)
 		shown, first, second := visible(stale), queryOf(t, row.first), queryOf(t, places.Replace(row.second))
 		if row.action == "publish" {
@@ -88,7 +88,7 @@ func TestFormsSaveOnlyWhatWasEdited(t *testing.T) {
 		saveForm(s, editForm(s, address, row.action), row.action, first)
 		want := visible(editForm(s, address, row.action))
 		for name := range first {
-			if sameValues(want[name], shown[name]) {
+			if SameValues(want[name], shown[name]) {
 				t.Fatalf("%s %s: the first tab has not changed %s", row.address, row.action, name)
 			}
 		}
@@ -111,7 +111,7 @@ func rewriteDocument(shown url.Values) url.Values {
 func TestOvertakenEditsAreRefused(t *testing.T) {
 	t.Parallel()
 	s, places := newEditedSite(t)
-	document := visible(editForm(s, standardPolicy, "publish")).Get("document")
+	document := visible(editForm(s, StandardPolicy, "publish")).Get("document")
 	for _, row := range []struct {
 		address, action string
 		first, second   url.Values
@@ -120,11 +120,11 @@ func TestOvertakenEditsAreRefused(t *testing.T) {
 		{"/platform/connections/wecom", "save", queryOf(t, "merchants=m1"), queryOf(t, "merchants=m2")},
 		{"/webhooks/HOOK", "change", queryOf(t, "types=PayoutPaid"), queryOf(t, "types=PayoutFailed")}, // none would be left, which means all
 	} {
-		address := withMerchant(Root+places.Replace(row.address), "m1")
+		address := WithMerchant(Root+places.Replace(row.address), "m1")
 		stale := editForm(s, address, row.action)
 		saveForm(s, editForm(s, address, row.action), row.action, row.first)
 		want := visible(editForm(s, address, row.action))
-		sendForm(s, stale, row.action, row.second).has(t, english("problem.stale"))
+		sendForm(s, stale, row.action, row.second).Has(t, English("problem.stale"))
 		if diff := cmp.Diff(want, visible(editForm(s, address, row.action))); diff != "" {
 			t.Errorf("%s after the stale tab (-want +got):\n%s", row.address, diff)
 		}
@@ -135,21 +135,21 @@ func TestOvertakenEditsAreRefused(t *testing.T) {
 func TestStaleFormTakesNoSuggestion(t *testing.T) {
 	t.Parallel()
 	s, _ := newEditedSite(t)
-	saveForm(s, editForm(s, standardPolicy, "payee"), "payee", queryOf(t, "payee_source=typed"))
+	saveForm(s, editForm(s, StandardPolicy, "payee"), "payee", queryOf(t, "payee_source=typed"))
 	const team = Root + "/team?merchant=m1"
 	exemption, cover := editForm(s, team, "exempt"), editForm(s, team, "cover")
 	saveForm(s, editForm(s, team, "exempt"), "exempt", queryOf(t, "upto=0"))
 	saveForm(s, editForm(s, team, "cover"), "cover", queryOf(t, "cover_total=0"))
 	saveForm(s, exemption, "exempt", queryOf(t, "typed_accounts=yes"))
-	if now, err := s.owner().SMSExemption(t.Context()); err != nil || !isZero(now.Max) {
+	if now, err := s.Owner().SMSExemption(t.Context()); err != nil || !IsZero(now.Max) {
 		t.Errorf("a tick has lifted the stop: %+v, %v", now, err)
 	}
 	saveForm(s, exemption, "exempt", queryOf(t, "upto=5"))
 	saveForm(s, cover, "cover", queryOf(t, "cover_total=50"))
-	if now, err := s.owner().SMSExemption(t.Context()); err != nil || now.Max.Amount != "5.00" || now.TypedAccounts {
+	if now, err := s.Owner().SMSExemption(t.Context()); err != nil || now.Max.Amount != "5.00" || now.TypedAccounts {
 		t.Errorf("exemption: %+v, %v", now, err)
 	}
-	if m, err := s.owner().Get(t.Context()); err != nil || m.SMSCover.Total.Amount != "50.00" || m.SMSCover.Minutes != 60 {
+	if m, err := s.Owner().Get(t.Context()); err != nil || m.SMSCover.Total.Amount != "50.00" || m.SMSCover.Minutes != 60 {
 		t.Errorf("cover: %+v, %v", m.SMSCover, err)
 	}
 }
@@ -157,43 +157,43 @@ func TestStaleFormTakesNoSuggestion(t *testing.T) {
 // The page was opened before the agent's first quota, and looks like one after its deletion.
 func TestStalePageRestoresNoQuotaUnasked(t *testing.T) {
 	t.Parallel()
-	s, ctx := &formSite{site: newSite(t)}, t.Context()
-	s.must(s.owner().AddAgent(ctx, types.Operator{ID: "ned", Phone: "+8613700137000"}))
-	s.must(s.owner().GrantPermissions(ctx, "ned", allPermissions))
+	s, ctx := &FormSite{Site: NewSite(t)}, t.Context()
+	s.Must(s.Owner().AddAgent(ctx, types.Operator{ID: "ned", Phone: "+8613700137000"}))
+	s.Must(s.Owner().GrantPermissions(ctx, "ned", allPermissions))
 	const address = Root + "/team/ned"
-	boss := s.upToDate(apitest.Owner)
+	boss := s.UpToDate(apitest.Owner)
 	state := func(want, badge string) {
 		t.Helper()
-		if q, err := s.owner().Agents(ctx); err != nil || q.Agents[1].Quota != want {
+		if q, err := s.Owner().Agents(ctx); err != nil || q.Agents[1].Quota != want {
 			t.Fatalf("want the quota %s: %+v, %v", want, q, err)
 		}
-		boss.get(address).has(t, ">"+english(badge)+"<")
-		boss.get(Root+"/team").has(t, ">"+english(badge)+"<")
+		boss.Get(address).Has(t, ">"+English(badge)+"<")
+		boss.Get(Root+"/team").Has(t, ">"+English(badge)+"<")
 	}
-	stale := boss.get(address)
-	boss.pressOn(boss.get(address), "quota")
+	stale := boss.Get(address)
+	boss.PressOn(boss.Get(address), "quota")
 	state("enabled", "team.pays")
-	boss.pressOn(boss.get(address), "disable")
+	boss.PressOn(boss.Get(address), "disable")
 	state("disabled", "team.idle.disabled")
-	s.must(s.owner().RemoveQuota(ctx, "ned"))
-	asked := boss.pressOn(stale, "quota")
+	s.Must(s.Owner().RemoveQuota(ctx, "ned"))
+	asked := boss.PressOn(stale, "quota")
 	state("none", "team.idle.quota")
 	for range 2 { // a double click
-		boss.confirmed(asked).hasStatus(t, http.StatusOK)
+		boss.Confirmed(asked).HasStatus(t, http.StatusOK)
 	}
 	state("enabled", "team.pays")
 }
 
 // newEditedSite has something stored for each editing form. Its replacer fills in HOOK and ENDPOINT.
-func newEditedSite(t *testing.T) (*clearingSite, *strings.Replacer) {
+func newEditedSite(t *testing.T) (*ClearingSite, *strings.Replacer) {
 	channel := &storedChannel{} // of all nodes
-	s, ctx := newClearingSite(t, func(o *api.Options) { o.Upkeep.Connections = channel }), t.Context()
+	s, ctx := NewClearingSite(t, func(o *api.Options) { o.Upkeep.Connections = channel }), t.Context()
 	endpoint := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(endpoint.Close)
-	hook, err := s.owner().AddWebhook(ctx, types.WebhookPut{Address: endpoint.URL, Types: []string{"PayoutPaid", "PayoutFailed"}})
-	s.must(nil, err)
-	s.must(s.owner().SetSMSExemption(ctx, apitest.CNY("10.00")))
-	s.site.addShop("m2", "Second", "UTC") // a single shop has no form for eligibility
+	hook, err := s.Owner().AddWebhook(ctx, types.WebhookPut{Address: endpoint.URL, Types: []string{"PayoutPaid", "PayoutFailed"}})
+	s.Must(nil, err)
+	s.Must(s.Owner().SetSMSExemption(ctx, apitest.CNY("10.00")))
+	s.Site.AddShop("m2", "Second", "UTC") // a single shop has no form for eligibility
 	return s, strings.NewReplacer("HOOK", hook.ID, "ENDPOINT", endpoint.URL)
 }
 
@@ -229,39 +229,39 @@ func queryOf(t *testing.T, query string) url.Values {
 	return values
 }
 
-func editForm(s *clearingSite, address, action string) *htmlForm {
-	s.t.Helper()
-	page := readDocument(s.t, s.wang.get(address))
-	for _, f := range page.forms {
-		if slices.Contains(f.actions(), action) {
+func editForm(s *ClearingSite, address, action string) *HtmlForm {
+	s.T.Helper()
+	page := ReadDocument(s.T, s.Wang.Get(address))
+	for _, f := range page.Forms {
+		if slices.Contains(f.Actions(), action) {
 			return f
 		}
 	}
-	s.t.Fatalf("%s (%d) has no button %s", address, page.status, action)
+	s.T.Fatalf("%s (%d) has no button %s", address, page.Status, action)
 	return nil
 }
 
 // sendForm submits a form with changes, and confirms if it is asked to.
-func sendForm(s *clearingSite, f *htmlForm, action string, changes url.Values) shown {
-	s.t.Helper()
-	values := with(f.values(func(*html.Node) bool { return true }), "do", action, "password", testPassword, "key", client.NewKey())
+func sendForm(s *ClearingSite, f *HtmlForm, action string, changes url.Values) Shown {
+	s.T.Helper()
+	values := With(f.Values(func(*html.Node) bool { return true }), "do", action, "password", TestPassword, "key", client.NewKey())
 	maps.Copy(values, changes)
-	for _, n := range f.fields {
-		if name := attribute(n, "name"); isTick(n) && values.Get(name) == "" {
+	for _, n := range f.Fields {
+		if name := Attribute(n, "name"); IsTick(n) && values.Get(name) == "" {
 			values.Del(name)
 		}
 	}
-	page := s.wang.submit(f, values)
-	if page.confirmation() != nil {
-		return s.wang.confirmed(page.shown)
+	page := s.Wang.Submit(f, values)
+	if page.Confirmation() != nil {
+		return s.Wang.Confirmed(page.Shown)
 	}
-	return page.shown
+	return page.Shown
 }
 
-func saveForm(s *clearingSite, f *htmlForm, action string, changes url.Values) {
-	s.t.Helper()
-	if page := sendForm(s, f, action, changes); page.status != http.StatusOK {
-		s.t.Fatalf("%s with %v: status %d: %s", action, changes, page.status, textOf(readDocument(s.t, page).find("id", "main")))
+func saveForm(s *ClearingSite, f *HtmlForm, action string, changes url.Values) {
+	s.T.Helper()
+	if page := sendForm(s, f, action, changes); page.Status != http.StatusOK {
+		s.T.Fatalf("%s with %v: status %d: %s", action, changes, page.Status, TextOf(ReadDocument(s.T, page).Find("id", "main")))
 	}
 }
 
@@ -276,7 +276,7 @@ var (
 // formsWithValues reads the templates. It returns the forms that have "edit-form", and the others in which
 // a visible control can have a value.
 func formsWithValues(t *testing.T) (editing, filled []string) {
-	all := allTemplates(t)
+	all := AllTemplates(t)
 	names, err := fs.Glob(all, "templates/*.html")
 	if err != nil {
 		t.Fatal(err)
@@ -305,7 +305,7 @@ func formsWithValues(t *testing.T) (editing, filled []string) {
 				if buttons := buttonValue.FindAllStringSubmatch(form, -1); buttons != nil {
 					name += " " + buttons[len(buttons)-1][1]
 				}
-				if strings.Contains(form, originalMark) {
+				if strings.Contains(form, OriginalMark) {
 					editing = append(editing, name)
 				} else if filledInside.MatchString(tickValue.ReplaceAllString(hiddenInput.ReplaceAllString(form, ""), "$1")) {
 					filled = append(filled, name)

@@ -10,14 +10,14 @@ import (
 
 // evidenceHandler downloads a payout's evidence file, says how to verify it, and reveals the
 // customer's personal data to an auditor.
-var evidenceHandler = handler{
-	of: &evidencePage, actions: []string{"download", "reveal", "reveal_file"},
-	get:  showEvidence,
-	post: func(v *visit) (any, error) { return orShow(v, showEvidence)(actOnEvidence(v)) },
+var evidenceHandler = Handler{
+	Of: &EvidencePage, Actions: []string{"download", "reveal", "reveal_file"},
+	Get:  showEvidence,
+	Post: func(v *Visit) (any, error) { return OrShow(v, showEvidence)(actOnEvidence(v)) },
 }
 
 type evidenceView struct {
-	Form      *form
+	Form      *Form
 	No        string
 	PublicKey string
 	CanReveal bool
@@ -25,11 +25,11 @@ type evidenceView struct {
 	Nothing   bool // a reveal found no personal data
 }
 
-func (e *evidenceView) title(v *visit) string { return v.say("proof.of", "no", e.No) }
+func (e *evidenceView) PageTitle(v *Visit) string { return v.Say("proof.of", "no", e.No) }
 
-func (e *evidenceView) number() string { return e.No }
+func (e *evidenceView) ShownNumber() string { return e.No }
 
-func showEvidence(v *visit) (any, error) {
+func showEvidence(v *Visit) (any, error) {
 	view, err := newEvidenceView(v)
 	if err != nil {
 		return nil, err
@@ -37,40 +37,40 @@ func showEvidence(v *visit) (any, error) {
 	return view, nil
 }
 
-func newEvidenceView(v *visit) (*evidenceView, error) {
-	p, err := v.merchant.Payout(v.Context(), v.PathValue("payout"))
+func newEvidenceView(v *Visit) (*evidenceView, error) {
+	p, err := v.Merchant.Payout(v.Context(), v.PathValue("payout"))
 	if err != nil {
 		return nil, err
 	}
-	signed, err := v.api.Checkpoints(v.Context())
-	return &evidenceView{Form: v.newForm(), No: p.PayoutNo, PublicKey: signed.PublicKey, CanReveal: v.can("reveal-evidence")}, err
+	signed, err := v.API.Checkpoints(v.Context())
+	return &evidenceView{Form: v.NewForm(), No: p.PayoutNo, PublicKey: signed.PublicKey, CanReveal: v.Can("reveal-evidence")}, err
 }
 
-func actOnEvidence(v *visit) (any, error) {
+func actOnEvidence(v *Visit) (any, error) {
 	view, err := newEvidenceView(v)
 	if err != nil {
 		return nil, err
 	}
 	var file []byte
 	switch why := strings.TrimSpace(v.PostFormValue("why")); {
-	case v.action() == "download":
+	case v.Action() == "download":
 		var options []client.Option
 		if v.PostFormValue("attachments") != "" {
 			options = append(options, client.WithAttachments())
 		}
-		file, err = v.merchant.Evidence(v.Context(), view.No, v.PostFormValue("whole") != "", options...)
+		file, err = v.Merchant.Evidence(v.Context(), view.No, v.PostFormValue("whole") != "", options...)
 	case why == "":
-		err = v.wrongField("why", "proof.why.missing")
+		err = v.WrongField("why", "proof.why.missing")
 	default: // without the form's key, so that a repeated request is recorded as a further access
-		file, err = v.merchant.RevealEvidence(v.Context(), view.No, why, false)
+		file, err = v.Merchant.RevealEvidence(v.Context(), view.No, why, false)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if v.action() == "reveal" {
+	if v.Action() == "reveal" {
 		return view, view.readValues(file)
 	}
-	return sendFile(v, view.No+".evidence.txt", "text/plain; charset=utf-8", file)
+	return SendFile(v, view.No+".evidence.txt", "text/plain; charset=utf-8", file)
 }
 
 func (e *evidenceView) readValues(file []byte) error {

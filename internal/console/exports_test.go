@@ -11,7 +11,7 @@ import (
 
 func TestRefusedDownloadShowsAPage(t *testing.T) {
 	t.Parallel()
-	s := newSiteWith(t, nil, func(o *Options) {
+	s := NewSiteWith(t, nil, func(o *Options) {
 		api := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if !strings.HasSuffix(r.URL.Path, "/file") {
@@ -26,10 +26,10 @@ func TestRefusedDownloadShowsAPage(t *testing.T) {
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	page := s.as(apitest.Owner).post(Root+"/exports", "what", "wallet", "format", "csv", "month", "")
-	page.hasStatus(t, http.StatusTooManyRequests)
-	page.has(t, english("problem.RATE_LIMITED"))
-	if got := page.header.Get("Content-Disposition"); got != "" {
+	page := s.BrowserAs(apitest.Owner).Post(Root+"/exports", "what", "wallet", "format", "csv", "month", "")
+	page.HasStatus(t, http.StatusTooManyRequests)
+	page.Has(t, English("problem.RATE_LIMITED"))
+	if got := page.Header.Get("Content-Disposition"); got != "" {
 		t.Errorf("the browser would save the error page: %s", got)
 	}
 }

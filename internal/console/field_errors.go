@@ -13,31 +13,31 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// fieldError is a message that belongs beside one field of the submitted form.
-type fieldError struct {
-	// names are the possible names of the field, the most specific first. With none, it is
+// FieldError is a message that belongs beside one field of the submitted form.
+type FieldError struct {
+	// Names are the possible names of the field, the most specific first. With none, it is
 	// the amount field that holds typed.
-	names []string
-	typed string
-	text  string
+	Names []string
+	Typed string
+	Text  string
 }
 
-// wrongField is a validation error about one field.
-func (v *visit) wrongField(field, name string, pairs ...any) error {
-	text := v.say(name, pairs...)
-	return &mistake{text: text, field: &fieldError{names: []string{field}, text: text}}
+// WrongField is a validation error about one field.
+func (v *Visit) WrongField(field, name string, pairs ...any) error {
+	text := v.Say(name, pairs...)
+	return &Mistake{Text: text, Field: &FieldError{Names: []string{field}, Text: text}}
 }
 
-// wrongAmount is a validation error about the amount field into which typed was entered.
-func (v *visit) wrongAmount(typed, name string, pairs ...any) error {
-	text := v.say(name, pairs...)
-	return &mistake{text: text, field: &fieldError{typed: strings.TrimSpace(typed), text: text}}
+// WrongAmount is a validation error about the amount field into which typed was entered.
+func (v *Visit) WrongAmount(typed, name string, pairs ...any) error {
+	text := v.Say(name, pairs...)
+	return &Mistake{Text: text, Field: &FieldError{Typed: strings.TrimSpace(typed), Text: text}}
 }
 
 // fieldErrors splits an error by field. It returns nil unless all of it is about fields.
-func (v *visit) fieldErrors(err error) (all []fieldError) {
-	if m, ok := errors.AsType[*mistake](err); ok && m.field != nil {
-		return []fieldError{*m.field}
+func (v *Visit) fieldErrors(err error) (all []FieldError) {
+	if m, ok := errors.AsType[*Mistake](err); ok && m.Field != nil {
+		return []FieldError{*m.Field}
 	}
 	p, ok := errors.AsType[*types.Problem](err)
 	if !ok {
@@ -49,37 +49,38 @@ func (v *visit) fieldErrors(err error) (all []fieldError) {
 	for _, m := range p.Errors {
 		names := strings.Split(m.Location, ".")
 		slices.Reverse(names)
-		all = append(all, fieldError{names: names, text: v.invalidValue(names[0], m)})
+		all = append(all, FieldError{Names: names, Text: v.InvalidValue(names[0], m)})
 	}
 	return all
 }
 
-// rejectsField reports whether err is the API's validation error about a field of the request body.
-func rejectsField(err error, name string) bool {
+// RejectsField reports whether err is the API's validation error about a field of the request body.
+func RejectsField(err error, name string) bool {
 	p, ok := errors.AsType[*types.Problem](err)
 	return ok && slices.ContainsFunc(p.Errors, func(m types.Mistake) bool { return strings.TrimPrefix(m.Location, "body.") == name })
 }
 
-func (v *visit) invalidValue(name string, m types.Mistake) string {
-	if v.lang == explain.English && !hasText("problem.field."+name) { // more precise, but never translated
-		return v.say("problem.wrong.because", "why", m.Message)
+// InvalidValue is the message for a field that the API has rejected.
+func (v *Visit) InvalidValue(name string, m types.Mistake) string {
+	if v.Lang == explain.English && !HasText("problem.field."+name) { // more precise, but never translated
+		return v.Say("problem.wrong.because", "why", m.Message)
 	}
 	if text := v.invalidField(m.Location); text != "" {
 		return text
 	}
-	return v.say("problem.wrong.value")
+	return v.Say("problem.wrong.value")
 }
 
-// formErrors are the field errors of one request.
-type formErrors struct {
-	method string
-	values url.Values
-	errors []fieldError
+// FormErrors are the field errors of one request.
+type FormErrors struct {
+	Method string
+	Values url.Values
+	Errors []FieldError
 }
 
-// place moves the messages from the box above a rendered page to their fields. The box stays
+// Place moves the messages from the box above a rendered page to their fields. The box stays
 // if one of them has no visible field.
-func (e *formErrors) place(doc *html.Node) {
+func (e *FormErrors) Place(doc *html.Node) {
 	var controls []*html.Node // of the page itself, not the search box beside it
 	var box *html.Node
 	for n := range doc.Descendants() {
@@ -90,9 +91,9 @@ func (e *formErrors) place(doc *html.Node) {
 			box = n
 		}
 	}
-	fields := make([]*html.Node, len(e.errors))
-	for i := range e.errors {
-		if fields[i] = e.control(&e.errors[i], controls); fields[i] == nil {
+	fields := make([]*html.Node, len(e.Errors))
+	for i := range e.Errors {
+		if fields[i] = e.control(&e.Errors[i], controls); fields[i] == nil {
 			return
 		}
 	}
@@ -104,24 +105,24 @@ func (e *formErrors) place(doc *html.Node) {
 	}
 	for i, field := range fields {
 		if slices.Index(fields, field) == i { // one line for each field
-			markInvalid(field, e.errors[i].text)
+			markInvalid(field, e.Errors[i].Text)
 		}
 	}
 }
 
-func (e *formErrors) isSubmitted(form *html.Node) bool {
+func (e *FormErrors) isSubmitted(form *html.Node) bool {
 	name := ""
 	for n := range form.Descendants() {
-		if attribute(n, "name") == formField {
-			name = attribute(n, "value")
+		if Attribute(n, "name") == FormField {
+			name = Attribute(n, "value")
 		}
 	}
-	return strings.EqualFold(attribute(form, "method"), e.method) && name == e.values.Get(formField)
+	return strings.EqualFold(Attribute(form, "method"), e.Method) && name == e.Values.Get(FormField)
 }
 
 func visibleControls(form *html.Node) (all []*html.Node) {
 	for n := range form.Descendants() {
-		if n.DataAtom == atom.Input && attribute(n, "type") != "hidden" || n.DataAtom == atom.Select || n.DataAtom == atom.Textarea {
+		if n.DataAtom == atom.Input && Attribute(n, "type") != "hidden" || n.DataAtom == atom.Select || n.DataAtom == atom.Textarea {
 			all = append(all, n)
 		}
 	}
@@ -129,14 +130,14 @@ func visibleControls(form *html.Node) (all []*html.Node) {
 }
 
 // control is the one that an error is about; nil if there is none.
-func (e *formErrors) control(f *fieldError, controls []*html.Node) *html.Node {
-	for _, name := range f.names {
-		if i := slices.IndexFunc(controls, func(n *html.Node) bool { return attribute(n, "name") == name }); i >= 0 {
+func (e *FormErrors) control(f *FieldError, controls []*html.Node) *html.Node {
+	for _, name := range f.Names {
+		if i := slices.IndexFunc(controls, func(n *html.Node) bool { return Attribute(n, "name") == name }); i >= 0 {
 			return controls[i]
 		}
 	}
 	for _, n := range controls {
-		if f.names == nil && attribute(n, "inputmode") == "decimal" && strings.TrimSpace(e.values.Get(attribute(n, "name"))) == f.typed {
+		if f.Names == nil && Attribute(n, "inputmode") == "decimal" && strings.TrimSpace(e.Values.Get(Attribute(n, "name"))) == f.Typed {
 			return n
 		}
 	}
@@ -145,10 +146,10 @@ func (e *formErrors) control(f *fieldError, controls []*html.Node) *html.Node {
 
 // markInvalid puts a message under a control, in place of its help text.
 func markInvalid(control *html.Node, text string) {
-	id := "e-" + attribute(control, "name")
+	id := "e-" + Attribute(control, "name")
 	message := &html.Node{Type: html.ElementNode, DataAtom: atom.P, Data: "p", Attr: []html.Attribute{{Key: "class", Val: "error"}, {Key: "id", Val: id}, {Key: "role", Val: "alert"}}}
 	message.AppendChild(&html.Node{Type: html.TextNode, Data: text})
-	help := attribute(control, "aria-describedby")
+	help := Attribute(control, "aria-describedby")
 	setAttribute(control, "aria-invalid", "true")
 	setAttribute(control, "aria-describedby", id)
 	var group *html.Node
@@ -165,14 +166,14 @@ func markInvalid(control *html.Node, text string) {
 		return
 	}
 	for _, n := range slices.Collect(group.ChildNodes()) {
-		if help != "" && attribute(n, "id") == help {
+		if help != "" && Attribute(n, "id") == help {
 			group.RemoveChild(n)
 		}
 	}
-	setAttribute(group, "class", attribute(group, "class")+" wrong")
+	setAttribute(group, "class", Attribute(group, "class")+" wrong")
 	group.AppendChild(message)
 }
 
 func hasClass(n *html.Node, class string) bool {
-	return slices.Contains(strings.Fields(attribute(n, "class")), class)
+	return slices.Contains(strings.Fields(Attribute(n, "class")), class)
 }

@@ -15,13 +15,13 @@ import (
 )
 
 // financeHandler closes a merchant's month in three steps: upload the statement, settle its differences, close the books.
-var financeHandler = handler{
-	of:      &financePage,
-	actions: []string{"break", "settle", "adjust", "reverse_entry", "close", "pair", "accept", "assign", "explain", "book", "undo", "withdraw"},
-	get:     showFinance,
-	post: func(v *visit) (any, error) {
+var financeHandler = Handler{
+	Of:      &FinancePage,
+	Actions: []string{"break", "settle", "adjust", "reverse_entry", "close", "pair", "accept", "assign", "explain", "book", "undo", "withdraw"},
+	Get:     showFinance,
+	Post: func(v *Visit) (any, error) {
 		act := closeDay
-		switch v.action() {
+		switch v.Action() {
 		case "settle", "adjust", "reverse_entry":
 			act = adjust
 		case "pair", "accept", "assign", "explain", "book":
@@ -29,14 +29,14 @@ var financeHandler = handler{
 		case "undo", "withdraw":
 			act = takeBack
 		case "break":
-			act = closeTask
+			act = CloseTask
 			if v.PostFormValue("unassigned") != "" {
 				act = closeUnassignedBreak
 			}
 		}
 		err := act(v)
 		if err == nil {
-			return v.goTo(financePath(cmp.Or(v.PostFormValue("day"), v.URL.Query().Get("through"))))
+			return v.GoTo(FinancePath(cmp.Or(v.PostFormValue("day"), v.URL.Query().Get("through"))))
 		}
 		view, failed := showFinance(v)
 		if failed != nil {
@@ -51,7 +51,7 @@ const breaksShown, statementsShown, closedDaysShown, monthsShown = 20, 20, 10, 1
 
 type financeView struct {
 	types.Reconciliation
-	Form                   *form
+	Form                   *Form
 	Differences, Accounted []differenceRow
 	Suggestions            suggestions
 	Closable               []closableDay
@@ -59,9 +59,9 @@ type financeView struct {
 	Days                   []closedDayRow
 	Statements             []statementRow
 	Files                  []types.StatementFile
-	Pager                  *pager
+	Pager                  *Pager
 	Paging                 bool // the person is browsing the statements
-	Closing                *closingView
+	Closing                *ClosingView
 	Categories             []string // of adjustments; none if the person may book none
 	CloseAll               bool     // the person may close the days of several merchants
 	SingleShop             bool
@@ -71,37 +71,37 @@ type financeView struct {
 
 type closedDayRow struct {
 	types.ClosedDay
-	At *moment
+	At *Moment
 	By string
 }
 
 type statementRow struct {
 	types.Statement
 	Name     string
-	Imported *moment
+	Imported *Moment
 	File     string // its name, if the person may see files
 }
 
-func showFinance(v *visit) (any, error) {
-	books, err := v.merchant.Reconciliation(v.Context())
+func showFinance(v *Visit) (any, error) {
+	books, err := v.Merchant.Reconciliation(v.Context())
 	if err != nil {
 		return nil, err
 	}
 	books.Months = books.Months[:min(len(books.Months), monthsShown)]
 	view := &financeView{
-		Reconciliation: books, Form: v.newForm(), Upload: v.open(&statementUploadPage), CloseBreaks: v.can("close-break"), CloseDays: v.can("close-day"),
-		Decide: v.can("decide-reconciliation"), Export: v.can("create-export"), Report: v.open(&reportPage),
-		CloseAll: len(v.shops) > 1, SingleShop: v.isSingleShop(),
+		Reconciliation: books, Form: v.NewForm(), Upload: v.Open(&StatementUploadPage), CloseBreaks: v.Can("close-break"), CloseDays: v.Can("close-day"),
+		Decide: v.Can("decide-reconciliation"), Export: v.Can("create-export"), Report: v.Open(&ReportPage),
+		CloseAll: len(v.Shops) > 1, SingleShop: v.IsSingleShop(),
 	}
 	for _, d := range books.ClosedDays[:min(len(books.ClosedDays), closedDaysShown)] {
-		view.Days = append(view.Days, closedDayRow{d, v.at(&d.ClosedAt), who(v, d.ClosedBy)})
+		view.Days = append(view.Days, closedDayRow{d, v.At(&d.ClosedAt), Who(v, d.ClosedBy)})
 	}
-	if v.can("adjust-wallet") {
+	if v.Can("adjust-wallet") {
 		view.Categories = slices.DeleteFunc(slices.Clone(domain.AdjustmentCategories), func(category string) bool {
-			return category == domain.AdjustSurplus && v.caller.Role != string(domain.RolePlatform) // it creates money, like a top-up
+			return category == domain.AdjustSurplus && v.Caller.Role != string(domain.RolePlatform) // it creates money, like a top-up
 		})
 	}
-	if view.Closing, err = shownClosing(v, books); err != nil {
+	if view.Closing, err = ShownClosing(v, books); err != nil {
 		return nil, err
 	}
 	view.Closable = closableDays(books, view.Closing.Day)
@@ -109,19 +109,19 @@ func showFinance(v *visit) (any, error) {
 	return view, cmp.Or(view.listStatements(v), view.listFiles(v))
 }
 
-func (f *financeView) listStatements(v *visit) error {
-	all, err := v.merchant.Statements(v.Context())
+func (f *financeView) listStatements(v *Visit) error {
+	all, err := v.Merchant.Statements(v.Context())
 	all.Statements = joinStatementParts(all.Statements)
-	skip, _ := strconv.Atoi(v.URL.Query().Get(cursorParameter)) // anything else is the first page
+	skip, _ := strconv.Atoi(v.URL.Query().Get(CursorParameter)) // anything else is the first page
 	skip = min(max(skip, 0), len(all.Statements))
 	list, next := all.Statements[skip:], ""
 	if len(list) > statementsShown {
 		list, next = list[:statementsShown], strconv.Itoa(skip+statementsShown)
 	}
 	for _, s := range list {
-		f.Statements = append(f.Statements, statementRow{Statement: s, Name: statementName(v.lang, v.zone, s), Imported: v.at(&s.ImportedAt)})
+		f.Statements = append(f.Statements, statementRow{Statement: s, Name: statementName(v.Lang, v.Zone, s), Imported: v.At(&s.ImportedAt)})
 	}
-	f.Pager, f.Paging = v.newPager(next), skip > 0
+	f.Pager, f.Paging = v.NewPager(next), skip > 0
 	return err
 }
 
@@ -129,21 +129,21 @@ func (f *financeView) listStatements(v *visit) error {
 func statementName(lang explain.Lang, zone *time.Location, s types.Statement) string {
 	first, last := s.From.In(zone), s.To.Add(-time.Nanosecond).In(zone)
 	days := []string{first.Format(time.DateOnly), last.Format(time.DateOnly)}
-	month := monthsUpTo(first, 1)
+	month := MonthsUpTo(first, 1)
 	if days[0] == month.From() && days[1] == month.To() {
 		days = []string{month.Month()}
 	}
 	span := strings.Join(slices.Compact(days), " – ")
 	if reconcile.IsPaired(s.Statement) {
-		return say(lang, "finance.statement.paired", "period", span)
+		return Say(lang, "finance.statement.paired", "period", span)
 	}
-	return say(lang, "finance.statement.name", "period", span)
+	return Say(lang, "finance.statement.name", "period", span)
 }
 
 // joinStatementParts adds up a long statement, which is imported as ID/1, ID/2, … Both lists have the latest first.
 func joinStatementParts(parts []types.Statement) (all []types.Statement) {
 	add := func(a, b types.Money) types.Money {
-		return minor(minorOf(types.Sum(a))+minorOf(types.Sum(b)), domain.Currency(a.Currency))
+		return Minor(MinorOf(types.Sum(a))+MinorOf(types.Sum(b)), domain.Currency(a.Currency))
 	}
 	for i := len(parts) - 1; i >= 0; i-- {
 		whole := parts[i]
@@ -179,14 +179,14 @@ func (f *financeView) nameFiles(files []types.StatementFile) {
 }
 
 // closeDay closes a day, or a month by its last day, after showing what is still open.
-func closeDay(v *visit) error {
+func closeDay(v *Visit) error {
 	day := types.DayClose{Day: v.PostFormValue("day")}
-	day.Early = day.Day == v.c.now().In(v.zone).Format(time.DateOnly)
-	breaks, err := v.merchant.Breaks(v.Context())
+	day.Early = day.Day == v.Console.Now().In(v.Zone).Format(time.DateOnly)
+	breaks, err := v.Merchant.Breaks(v.Context())
 	if err != nil {
 		return err
 	}
-	closing, err := closingOf(v, day.Day)
+	closing, err := ClosingOf(v, day.Day)
 	if err != nil {
 		return err
 	}
@@ -195,17 +195,17 @@ func closeDay(v *visit) error {
 	if closing.Bank != nil {
 		open = len(closing.Bank.Differences)
 	}
-	c := confirmation{Action: "close_day", Amount: &available, Facts: []keyValue{
-		{v.say("finance.through"), day.Day},
-		{v.say("finance.lines"), strconv.Itoa(open)},
-		v.fact("open_payouts", strconv.Itoa(v.about.OpenPayouts)),
+	c := Confirmation{Action: "close_day", Amount: &available, Facts: []KeyValue{
+		{Key: v.Say("finance.through"), Value: day.Day},
+		{Key: v.Say("finance.lines"), Value: strconv.Itoa(open)},
+		v.Fact("open_payouts", strconv.Itoa(v.About.OpenPayouts)),
 	}}
 	if bank := closing.Bank; bank != nil && bank.OpenItems > 0 {
-		c.Warning = v.say("finance.close.unreconciled")
+		c.Warning = v.Say("finance.close.unreconciled")
 	} else if bank != nil && bank.StatementsEnd != "" {
-		c.Warning = v.say("finance.bank.stale", "day", bank.StatementsEnd)
+		c.Warning = v.Say("finance.bank.stale", "day", bank.StatementsEnd)
 	} else if bank != nil && !bank.Reconciled {
-		c.Warning = v.say("finance.bank.none")
+		c.Warning = v.Say("finance.bank.none")
 	}
 	if day.Early {
 		c.Action = "close_today"
@@ -213,33 +213,33 @@ func closeDay(v *visit) error {
 	if v.PostFormValue("all") != "" {
 		return closeDayOfAll(v, day, c.Warning)
 	}
-	if err := v.confirm(c); err != nil {
+	if err := v.Confirm(c); err != nil {
 		return err
 	}
-	_, err = v.merchant.CloseDay(v.Context(), day, v.key(day.Day))
+	_, err = v.Merchant.CloseDay(v.Context(), day, v.Key(day.Day))
 	return err
 }
 
 // adjust books a fee, a difference or a write-off, the entry that settles a break, or a reversal.
-func adjust(v *visit) error {
-	amount, err := money(v, v.PostFormValue("amount"))
+func adjust(v *Visit) error {
+	amount, err := Money(v, v.PostFormValue("amount"))
 	if err != nil {
 		return err
 	}
-	a := types.Adjustment{Category: v.PostFormValue("category"), Money: amount, Reference: strings.TrimSpace(v.PostFormValue("reference")), Settles: v.action() == "settle"}
-	a.Reverse = v.action() == "reverse_entry"
+	a := types.Adjustment{Category: v.PostFormValue("category"), Money: amount, Reference: strings.TrimSpace(v.PostFormValue("reference")), Settles: v.Action() == "settle"}
+	a.Reverse = v.Action() == "reverse_entry"
 	warning, err := duplicateWarning(v, a)
 	if err != nil {
 		return err
 	}
-	if err := v.confirm(confirmation{Action: v.action(), Amount: &amount, Warning: warning, Everywhere: true, Facts: []keyValue{
+	if err := v.Confirm(Confirmation{Action: v.Action(), Amount: &amount, Warning: warning, Everywhere: true, Facts: []KeyValue{
 		walletFact(v),
-		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)},
-		v.entered("wallet.reference", "reference"),
+		{Key: v.Say("finance.category"), Value: v.Label(explain.WalletCategory, a.Category)},
+		v.Entered("wallet.reference", "reference"),
 	}}); err != nil {
 		return err
 	}
-	answer, err := v.merchant.Adjust(v.Context(), a, v.key(hashOf(v.action()+a.Reference)))
+	answer, err := v.Merchant.Adjust(v.Context(), a, v.Key(HashOf(v.Action()+a.Reference)))
 	return checkBooked(v, answer, err)
 }
 
@@ -248,33 +248,33 @@ const entriesCompared = 100
 
 // duplicateWarning names an entry that differs from a new one only in its reference. Equal fees recur,
 // so a person decides.
-func duplicateWarning(v *visit, a types.Adjustment) (string, error) {
+func duplicateWarning(v *Visit, a types.Adjustment) (string, error) {
 	if a.Settles || a.Reverse || a.Category == domain.AdjustWriteOff || !slices.Contains(domain.AdjustmentCategories, a.Category) {
 		return "", nil // the ledger limits or rejects these
 	}
-	latest, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{a.Category}}, client.Page{Limit: entriesCompared})
+	latest, err := v.Merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{a.Category}}, client.Page{Limit: entriesCompared})
 	if err != nil {
 		return "", err
 	}
 	for _, e := range latest.Entries {
 		if e.Money == a.Money && e.Reference != a.Reference {
-			money, err := showMoney(e.Money)
-			return v.say("confirm.adjust.duplicate", "money", money, "day", e.Day, "reference", e.Reference), err
+			money, err := ShowMoney(e.Money)
+			return v.Say("confirm.adjust.duplicate", "money", money, "day", e.Day, "reference", e.Reference), err
 		}
 	}
 	return "", nil
 }
 
-func closeUnassignedBreak(v *visit) error {
+func closeUnassignedBreak(v *Visit) error {
 	id, why := v.PostFormValue("id"), types.BreakClose{Resolution: v.PostFormValue("resolution"), Note: v.PostFormValue("why")}
 	if why.Resolution == "" {
-		return v.wrongField("resolution", "todo.resolution.missing")
+		return v.WrongField("resolution", "todo.resolution.missing")
 	}
-	if err := v.confirm(confirmation{Action: "break", Facts: []keyValue{
-		{v.say("todo.break"), id}, v.entered("todo.why", "why"), v.fact("resolution", v.label(explain.Resolution, why.Resolution)),
+	if err := v.Confirm(Confirmation{Action: "break", Facts: []KeyValue{
+		{Key: v.Say("todo.break"), Value: id}, v.Entered("todo.why", "why"), v.Fact("resolution", v.Label(explain.Resolution, why.Resolution)),
 	}}); err != nil {
 		return err
 	}
-	_, err := v.api.CloseUnassignedBreak(v.Context(), id, why)
+	_, err := v.API.CloseUnassignedBreak(v.Context(), id, why)
 	return err
 }

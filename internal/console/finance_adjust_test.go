@@ -15,11 +15,11 @@ const shopAccountant = "finance:m1:fay"
 
 // overpaid has a shop's own accountant, who uploaded a statement with 41.10 for a payout of 14.10, a fee and
 // an unknown debit.
-func overpaid(t *testing.T) (*site, *browser, types.Reconciliation) {
-	s := newSite(t)
-	s.addLogins("wang", "wang")
-	no := s.pay("o1", "14.10")
-	b, m := s.upToDate(shopAccountant), s.As(apitest.Finance).Merchant("m1")
+func overpaid(t *testing.T) (*Site, *Browser, types.Reconciliation) {
+	s := NewSite(t)
+	s.AddLogins("wang", "wang")
+	no := s.Pay("o1", "14.10")
+	b, m := s.UpToDate(shopAccountant), s.As(apitest.Finance).Merchant("m1")
 	if _, err := m.Reconciliation(t.Context()); err != nil { // waits for the wallet view
 		t.Fatal(err)
 	}
@@ -28,7 +28,7 @@ func overpaid(t *testing.T) (*site, *browser, types.Reconciliation) {
 		t.Fatal(err)
 	}
 	file := strings.ReplaceAll("交易日期,摘要,借方发生额,贷方发生额,余额\nD,赔付 #,41.10,,958.90\nD,手续费,0.50,,958.40\nD,取现,8.00,,950.40\n", "D", paid.Entries[0].Day)
-	b.pressOn(b.upload("/upload/statement", "bank.csv", []byte(strings.Replace(file, "#", no, 1)), "rail", "sandbox"), "import")
+	b.PressOn(b.Upload("/upload/statement", "bank.csv", []byte(strings.Replace(file, "#", no, 1)), "rail", "sandbox"), "import")
 	state, err := m.Reconciliation(t.Context())
 	if err != nil || len(state.Breaks) != 1 {
 		t.Fatalf("%+v, %v", state.Breaks, err)
@@ -39,40 +39,40 @@ func overpaid(t *testing.T) (*site, *browser, types.Reconciliation) {
 func TestSettleAndReconcile(t *testing.T) {
 	t.Parallel()
 	_, b, state := overpaid(t)
-	path := financePath("2099-12-31")
+	path := FinancePath("2099-12-31")
 	// ids are the values of the boxes whose titles or bank's sides contain a text.
 	ids := func(texts ...string) (all string) {
-		for _, box := range regexp.MustCompile(`(?s)name="item" value="(\w+)">(.*?)</td>`).FindAllStringSubmatch(b.get(path).html, -1) {
+		for _, box := range regexp.MustCompile(`(?s)name="item" value="(\w+)">(.*?)</td>`).FindAllStringSubmatch(b.Get(path).HTML, -1) {
 			if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(box[2], text) }) {
 				all += " " + box[1]
 			}
 		}
 		return all
 	}
-	first, second, fee := b.get(path), b.get(path), ids("手续费")
-	if first.has(t, english("finance.bank.differs")); strings.Contains(first.html, `value="surplus"`) {
+	first, second, fee := b.Get(path), b.Get(path), ids("手续费")
+	if first.Has(t, English("finance.bank.differs")); strings.Contains(first.HTML, `value="surplus"`) {
 		t.Error("finance is offered a surplus, which it may not book")
 	}
-	b.confirmed(b.pressOn(first, "settle"))
-	b.confirmed(b.pressOn(second, "settle", "category", "loss")) // in another tab
-	b.confirmed(b.pressOn(first, "book", "item", fee))
-	b.pressOn(second, "book", "item", fee, "book_as", "loss").has(t, english("problem.ITEM_NOT_OPEN"))
-	b.pressOn(b.get(path), "pair", "item", ids("取现")).has(t, english("problem.ITEMS_UNBALANCED"))
-	b.pressOn(b.get(path), "pair", "item", ids(english("finance.item.opening_balance"), english("finance.item.outstanding_top_up")))
-	page := b.pressOn(b.get(path), "explain", "item", ids("取现"), "why", "petty cash")
-	page.has(t, english("finance.bank.agrees"), "petty cash")
+	b.Confirmed(b.PressOn(first, "settle"))
+	b.Confirmed(b.PressOn(second, "settle", "category", "loss")) // in another tab
+	b.Confirmed(b.PressOn(first, "book", "item", fee))
+	b.PressOn(second, "book", "item", fee, "book_as", "loss").Has(t, English("problem.ITEM_NOT_OPEN"))
+	b.PressOn(b.Get(path), "pair", "item", ids("取现")).Has(t, English("problem.ITEMS_UNBALANCED"))
+	b.PressOn(b.Get(path), "pair", "item", ids(English("finance.item.opening_balance"), English("finance.item.outstanding_top_up")))
+	page := b.PressOn(b.Get(path), "explain", "item", ids("取现"), "why", "petty cash")
+	page.Has(t, English("finance.bank.agrees"), "petty cash")
 	newest := func(name string) string {
-		return regexp.MustCompile(`name="` + name + `" value="(\w+)"`).FindStringSubmatch(page.html)[1]
+		return regexp.MustCompile(`name="` + name + `" value="(\w+)"`).FindStringSubmatch(page.HTML)[1]
 	}
-	b.pressOn(page, "undo", "undo", newest("undo")).has(t, english("finance.bank.differs"))
-	b.confirmed(b.pressOn(b.get(path), "adjust", "category", "loss", "amount", "8", "reference", "cash"))
-	page = b.pressOn(b.get(path), "accept", "item", ids("取现"))
-	if got := regexp.MustCompile(`\d+\.\d\d`).FindAllString(wordsAt(t, page, "closing")+" "+wordsAt(t, page, "uploading"), -1); strings.Join(got[2:6], " ") != "950.40 0.00 950.40 950.40" {
+	b.PressOn(page, "undo", "undo", newest("undo")).Has(t, English("finance.bank.differs"))
+	b.Confirmed(b.PressOn(b.Get(path), "adjust", "category", "loss", "amount", "8", "reference", "cash"))
+	page = b.PressOn(b.Get(path), "accept", "item", ids("取现"))
+	if got := regexp.MustCompile(`\d+\.\d\d`).FindAllString(WordsAt(t, page, "closing")+" "+WordsAt(t, page, "uploading"), -1); strings.Join(got[2:6], " ") != "950.40 0.00 950.40 950.40" {
 		t.Errorf("the reconciliation has %v", got)
 	}
-	page.has(t, english("finance.bank.agrees"), english("finance.breaks.none"))
-	b.confirmed(b.pressOn(page, "close", "day", state.Today)).has(t, `id="closed-days"`)
-	b.pressOn(page, "withdraw", "withdraw", newest("withdraw"), "withdraw_why", "another account").has(t, english("finance.bank.none"))
+	page.Has(t, English("finance.bank.agrees"), English("finance.breaks.none"))
+	b.Confirmed(b.PressOn(page, "close", "day", state.Today)).Has(t, `id="closed-days"`)
+	b.PressOn(page, "withdraw", "withdraw", newest("withdraw"), "withdraw_why", "another account").Has(t, English("finance.bank.none"))
 }
 
 func TestDebitUnderABreakIsALoss(t *testing.T) {
@@ -94,11 +94,11 @@ func TestDebitUnderABreakIsALoss(t *testing.T) {
 
 func TestFirstExportButtonIsAWorkbook(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.pay("o1", "14.10")
-	b := s.upToDate(apitest.Owner)
+	s := NewSite(t)
+	s.Pay("o1", "14.10")
+	b := s.UpToDate(apitest.Owner)
 	for _, path := range []string{"/records", "/wallet", "/report", "/finance"} {
-		if _, rest, _ := strings.Cut(b.get(Root+path).html, `<button name="format" value="`); !strings.HasPrefix(rest, "xlsx") {
+		if _, rest, _ := strings.Cut(b.Get(Root+path).HTML, `<button name="format" value="`); !strings.HasPrefix(rest, "xlsx") {
 			t.Errorf("%s: %.10q", path, rest)
 		}
 	}

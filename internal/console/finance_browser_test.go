@@ -23,7 +23,7 @@ import (
 
 // tradingMonth is last month at a shop that pays from the account of its sales.
 type tradingMonth struct {
-	*formSite
+	*FormSite
 	statement        strings.Builder
 	account, wallet  int64 // what each should hold
 	returned, repaid string
@@ -40,14 +40,14 @@ func newTradingMonth(t *testing.T, numbered bool) *tradingMonth {
 	}
 	turnTo(1)
 	wall := clock.Movable(func() time.Time { return clocktest.Now().Add(-time.Duration(ago.Load())) })
-	m := &tradingMonth{formSite: &formSite{site: newSiteOn(t, wall, nil, nil)}, account: 8000_00}
-	m.openShop()
+	m := &tradingMonth{FormSite: &FormSite{Site: NewSiteOn(t, wall, nil, nil)}, account: 8000_00}
+	m.OpenShop()
 	policy := testpolicy.Plain("CNY")
 	policy.SMSExemptDailyCount = 30
 	text := testpolicy.JSON(policy)
-	m.must(m.As(apitest.Platform).PublishPolicy(t.Context(), "standard", text))
+	m.Must(m.As(apitest.Platform).PublishPolicy(t.Context(), "standard", text))
 	m.statement.WriteString("交易日期,交易类型,摘要,借方发生额,贷方发生额,余额\n")
-	yuan := func(n int64) string { return minor(n, "CNY").Amount }
+	yuan := func(n int64) string { return Minor(n, "CNY").Amount }
 	row := func(kind, text string, change int64) {
 		m.account += change
 		fmt.Fprintf(&m.statement, "%s,%s,%s,%s,%s,%s\n", today.Format(time.DateOnly), kind, text, yuan(max(-change, 0)), yuan(max(change, 0)), yuan(m.account))
@@ -67,16 +67,16 @@ func newTradingMonth(t *testing.T, numbered bool) *tradingMonth {
 				row("转账", fmt.Sprintf("货款 %d%02d%d", day, i, sale), int64(1+i*sale)*1_00)
 			}
 			amount := int64(1+i%4) * 1_00
-			if len(m.payouts) == 100 {
+			if len(m.Payouts) == 100 {
 				amount = 8_50
 			}
-			no := m.request(yuan(amount), "PAID")
+			no := m.Request(yuan(amount), "PAID")
 			walletRow("转账", "售后补偿", no, -amount)
 			walletRow("收费", "手续费", no, -10)
 		}
 	}
 	turnTo(28) // an earlier last row would make the export look cut off
-	m.returned, m.repaid = m.payouts[100], m.payouts[203]
+	m.returned, m.repaid = m.Payouts[100], m.Payouts[203]
 	walletRow("退汇", "账号户名不符", m.returned, 8_50)
 	walletRow("转账", "退还多收", m.repaid, 1_50)
 	ago.Store(0)
@@ -90,54 +90,54 @@ func TestMonthClosesInSevenSubmissions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			m := newTradingMonth(t, numbered)
 			file := filepath.Join(t.TempDir(), "bank.csv")
-			m.must(nil, os.WriteFile(file, []byte(m.statement.String()), 0o600))
-			b := newChrome(t, m.site).tab(look{desk, "en", false, true})
+			m.Must(nil, os.WriteFile(file, []byte(m.statement.String()), 0o600))
+			b := NewChrome(t, m.Site).Tab(Look{Width: Desk, Lang: "en", Dark: false, Script: true})
 			submissions := 0
 			submit := func(button string) {
 				t.Helper()
 				submissions++
-				b.press(button)
+				b.Press(button)
 			}
-			b.as("platform")
-			b.open(Root + "/finance?merchant=m1")
-			b.press("#upload")
-			b.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{file}))
+			b.As("platform")
+			b.Open(Root + "/finance?merchant=m1")
+			b.Press("#upload")
+			b.Run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{file}))
 			submit("button[value=preview]")
 			submit("button[value=import]")
-			b.press(`a.main[href^="/console/finance"]`)
-			b.sees(english("finance.item.other_business") + " (3000)")
-			b.sees(english("finance.item.payout_fee") + " (300)")
-			for _, width := range []int64{phone, desk} {
-				b.turn(look{width, "en", false, true})
-				b.sound("finance-month")
+			b.Press(`a.main[href^="/console/finance"]`)
+			b.Sees(English("finance.item.other_business") + " (3000)")
+			b.Sees(English("finance.item.payout_fee") + " (300)")
+			for _, width := range []int64{Phone, Desk} {
+				b.Turn(Look{Width: width, Lang: "en", Dark: false, Script: true})
+				b.Sound("finance-month")
 			}
 			if !numbered { // only a person knows whose the repayment is
-				b.fill("payout_no", m.repaid)
+				b.Fill("payout_no", m.repaid)
 				submit(".differences button[value=assign]")
 			}
-			b.choose("[name=rest]")
+			b.Choose("[name=rest]")
 			submit("#suggestions button")
-			b.sound("finance-accept")
+			b.Sound("finance-accept")
 			submit("button[name=confirmation]")
-			b.has("#verdict .good")
-			b.sees(english("finance.breaks.none"))
+			b.Has("#verdict .good")
+			b.Sees(English("finance.breaks.none"))
 			submit("#close .main")
 			submit("button[name=confirmation]")
 
-			books, err := m.platform().Reconciliation(t.Context())
-			m.must(nil, err)
+			books, err := m.Platform().Reconciliation(t.Context())
+			m.Must(nil, err)
 			t.Logf("%d submissions", submissions)
 			if submissions > 7 || books.Months[1].State != "closed" || len(books.Breaks) > 0 {
 				t.Errorf("after %d submissions the month is %s, with %d breaks", submissions, books.Months[1].State, len(books.Breaks))
 			}
 			bank, err := m.As(apitest.Platform).BankReconciliation(t.Context(), books.Today, "CNY")
-			if want := types.Sum(minor(m.wallet, "CNY")); err != nil || bank.Books != want {
+			if want := types.Sum(Minor(m.wallet, "CNY")); err != nil || bank.Books != want {
 				t.Errorf("the wallet has %v, want %v: %v", bank.Books, want, err)
 			}
-			m.upToDate(apitest.Owner)
-			b.as("owner")
-			b.open(todoAddress)
-			b.has(`#main a[href*="` + m.returned + `"]`)
+			m.UpToDate(apitest.Owner)
+			b.As("owner")
+			b.Open(TodoAddress)
+			b.Has(`#main a[href*="` + m.returned + `"]`)
 		})
 	}
 }

@@ -10,31 +10,31 @@ import (
 	"github.com/amends-ledger/amends/client"
 )
 
-// closingView is the end of a day: its balances and its bank reconciliation.
-type closingView struct {
+// ClosingView is the end of a day: its balances and its bank reconciliation.
+type ClosingView struct {
 	Day       string
 	Period    types.Period
 	Bank      *types.BankReconciliation // nil if the person may not see it
 	Decisions []decisionRow
 }
 
-// financePath is the Finance page, with the end of a day unless that is empty.
-func financePath(day string) string {
+// FinancePath is the Finance page, with the end of a day unless that is empty.
+func FinancePath(day string) string {
 	if day == "" {
 		return Root + "/finance"
 	}
 	return Root + "/finance?through=" + url.QueryEscape(day)
 }
 
-// shownClosing is the day that was asked for. Otherwise it is the end of last month while that has
+// ShownClosing is the day that was asked for. Otherwise it is the end of last month while that has
 // statements and is not closed, or today.
-func shownClosing(v *visit, books types.Reconciliation) (*closingView, error) {
+func ShownClosing(v *Visit, books types.Reconciliation) (*ClosingView, error) {
 	query := v.URL.Query()
 	if day := query.Get("through"); day != "" {
-		return closingOf(v, day)
+		return ClosingOf(v, day)
 	}
 	if len(books.Months) > 1 && books.Months[1].State == "due" && !query.Has("open") {
-		c, err := closingOf(v, books.Months[1].LastDay)
+		c, err := ClosingOf(v, books.Months[1].LastDay)
 		if err != nil {
 			return nil, err
 		}
@@ -42,7 +42,7 @@ func shownClosing(v *visit, books types.Reconciliation) (*closingView, error) {
 			return c, nil
 		}
 	}
-	return closingOf(v, books.Today)
+	return ClosingOf(v, books.Today)
 }
 
 // AwaitsMonthsEnd reports whether last month is closed, and all that is open is this month's ordinary
@@ -72,20 +72,21 @@ func isOrdinaryLine(d types.Difference) bool {
 	return paired || slices.Contains([]string{"other_business", "payout_fee", "unbooked_fee", "matching_entry"}, d.Kind)
 }
 
-// openedLine asks for the items that the page's address opens.
-func openedLine(v *visit) client.Option {
+// OpenedLine asks for the items that the page's address opens.
+func OpenedLine(v *Visit) client.Option {
 	skip, _ := strconv.Atoi(v.URL.Query().Get("skip")) // anything else is the first page
 	return client.OpenDifference(v.URL.Query().Get("open"), skip)
 }
 
-func closingOf(v *visit, day string) (*closingView, error) {
-	period, err := v.merchant.WalletPeriod(v.Context(), client.Days{Day: day})
+// ClosingOf describes the state of the books on a day.
+func ClosingOf(v *Visit, day string) (*ClosingView, error) {
+	period, err := v.Merchant.WalletPeriod(v.Context(), client.Days{Day: day})
 	if err != nil {
 		return nil, err
 	}
-	c := &closingView{Day: day, Period: period}
-	if v.can("get-bank-reconciliation") {
-		bank, err := v.api.BankReconciliation(v.Context(), day, period.Paid.Currency, openedLine(v))
+	c := &ClosingView{Day: day, Period: period}
+	if v.Can("get-bank-reconciliation") {
+		bank, err := v.API.BankReconciliation(v.Context(), day, period.Paid.Currency, OpenedLine(v))
 		if err != nil {
 			return nil, err
 		}
@@ -97,11 +98,11 @@ func closingOf(v *visit, day string) (*closingView, error) {
 
 // closeDayOfAll closes a day for every merchant. The bank reconciliation, which the warning is about,
 // covers them all.
-func closeDayOfAll(v *visit, day types.DayClose, warning string) error {
-	c := confirmation{Action: "close_all", Everywhere: true, Warning: warning, Facts: []keyValue{{v.say("finance.through"), day.Day}}}
-	if err := v.confirm(c); err != nil {
+func closeDayOfAll(v *Visit, day types.DayClose, warning string) error {
+	c := Confirmation{Action: "close_all", Everywhere: true, Warning: warning, Facts: []KeyValue{{Key: v.Say("finance.through"), Value: day.Day}}}
+	if err := v.Confirm(c); err != nil {
 		return err
 	}
-	_, err := v.api.AllMerchants().CloseDay(v.Context(), day, v.key(day.Day+" all"))
+	_, err := v.API.AllMerchants().CloseDay(v.Context(), day, v.Key(day.Day+" all"))
 	return err
 }

@@ -10,32 +10,32 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/roundrobin"
 )
 
-// addLogins gives the administrator and the shop's owner their logins, which may be the same.
-func (s *site) addLogins(administrator, owner string) {
-	s.t.Helper()
-	ctx, platform := s.t.Context(), s.As(apitest.Platform)
+// AddLogins gives the administrator and the shop's owner their logins, which may be the same.
+func (s *Site) AddLogins(administrator, owner string) {
+	s.T.Helper()
+	ctx, platform := s.T.Context(), s.As(apitest.Platform)
 	link, err := platform.InviteMember(ctx, types.MemberInvite{Role: "platform", Account: "admin"})
 	if err == nil {
-		_, err = s.As("").AcceptInvitation(ctx, types.InvitationAccept{Code: link.Code, Name: administrator, Password: testPassword})
+		_, err = s.As("").AcceptInvitation(ctx, types.InvitationAccept{Code: link.Code, Name: administrator, Password: TestPassword})
 	}
 	if err == nil {
 		link, err = platform.Merchant("m1").InviteMember(ctx, types.MemberInvite{Role: "owner", Account: "boss"})
 	}
 	if err == nil {
-		_, err = s.As("").AcceptInvitation(ctx, types.InvitationAccept{Code: link.Code, Name: owner, Password: testPassword})
+		_, err = s.As("").AcceptInvitation(ctx, types.InvitationAccept{Code: link.Code, Name: owner, Password: TestPassword})
 	}
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 }
 
 func TestOnlyAnAdministratorsAccountantBooks(t *testing.T) {
 	t.Parallel()
 	for owner, allowed := range map[string]bool{"wang": true, "chen": false} {
-		s := newSite(t)
-		s.addLogins("wang", owner)
+		s := NewSite(t)
+		s.AddLogins("wang", owner)
 		_, err := s.As(shopAccountant).Merchant("m1").Adjust(t.Context(), types.Adjustment{Category: "fee", Money: apitest.CNY("1.00"), Reference: "f1"})
-		uploads := strings.Contains(s.as(shopAccountant).get(financePath("")).html, `id="upload"`)
+		uploads := strings.Contains(s.BrowserAs(shopAccountant).Get(FinancePath("")).HTML, `id="upload"`)
 		if (err == nil) != allowed || uploads != allowed {
 			t.Errorf("owner %s: uploads %t, booking: %v", owner, uploads, err)
 		}
@@ -44,44 +44,44 @@ func TestOnlyAnAdministratorsAccountantBooks(t *testing.T) {
 
 func TestRepeatedFeeIsQuestioned(t *testing.T) {
 	t.Parallel()
-	b := newSite(t).upToDate(apitest.Finance)
-	fee := func(amount, reference string) shown {
-		return b.pressOn(b.get(Root+"/finance?merchant=m1"), "adjust", "category", "fee", "amount", amount, "reference", reference)
+	b := NewSite(t).UpToDate(apitest.Finance)
+	fee := func(amount, reference string) Shown {
+		return b.PressOn(b.Get(Root+"/finance?merchant=m1"), "adjust", "category", "fee", "amount", amount, "reference", reference)
 	}
-	b.confirmed(fee("2.50", "first-fee"))
-	fee("2.5", "again").has(t, `id="warning"`, "first-fee")
-	if strings.Contains(fee("2.60", "other").html, `id="warning"`) {
+	b.Confirmed(fee("2.50", "first-fee"))
+	fee("2.5", "again").Has(t, `id="warning"`, "first-fee")
+	if strings.Contains(fee("2.60", "other").HTML, `id="warning"`) {
 		t.Error("another amount is questioned")
 	}
 }
 
 func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 	t.Parallel()
-	s, ctx := newSite(t), t.Context()
-	no := s.pay("o1", "14.10")
-	b, books := s.upToDate(apitest.Finance), s.As(apitest.Finance)
+	s, ctx := NewSite(t), t.Context()
+	no := s.Pay("o1", "14.10")
+	b, books := s.UpToDate(apitest.Finance), s.As(apitest.Finance)
 	paid, err := books.Merchant("m1").WalletEntriesPage(ctx, client.EntryFilter{PayoutNo: no}, client.Page{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	path := financePath("2099-12-31") + "&merchant=m1"
+	path := FinancePath("2099-12-31") + "&merchant=m1"
 	upload := func(rows string) {
 		file := "交易日期,摘要,借方发生额,贷方发生额,余额\n" + strings.NewReplacer("D", paid.Entries[0].Day, "#", no).Replace(rows)
-		b.pressOn(b.upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox"), "import")
+		b.PressOn(b.Upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox"), "import")
 	}
 	withdraw := func(nth int) {
 		stored, err := books.StatementFiles(ctx)
 		if err != nil {
 			t.Fatal(err)
 		}
-		b.pressOn(b.get(path), "withdraw", "withdraw", stored.Files[nth].ID, "withdraw_why", "wrong file")
+		b.PressOn(b.Get(path), "withdraw", "withdraw", stored.Files[nth].ID, "withdraw_why", "wrong file")
 	}
 	awaitsStatement := func() {
 		t.Helper()
-		page := b.get(path)
-		page.has(t, english("finance.bank.awaited", "day", "2020-01-02"))
-		page.lacks(t, `class="badge bad"`, no)
-		b.pressOn(page, "close", "day", "2099-12-31").has(t, english("finance.close.unreconciled"), english("finance.lines")+"</dt><dd>1<")
+		page := b.Get(path)
+		page.Has(t, English("finance.bank.awaited", "day", "2020-01-02"))
+		page.Lacks(t, `class="badge bad"`, no)
+		b.PressOn(page, "close", "day", "2099-12-31").Has(t, English("finance.close.unreconciled"), English("finance.lines")+"</dt><dd>1<")
 	}
 	pairTopUp := func() {
 		bank, err := books.BankReconciliation(ctx, "2099-12-31", "CNY")
@@ -90,7 +90,7 @@ func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 		}
 		for _, it := range bank.Differences {
 			if it.Step == "pair" {
-				b.pressOn(b.get(path), "accept", "item", it.ID)
+				b.PressOn(b.Get(path), "accept", "item", it.ID)
 			}
 		}
 	}
@@ -99,48 +99,48 @@ func TestUnmatchedPayoutIsNotReconciled(t *testing.T) {
 	awaitsStatement()
 
 	upload("2020-01-02,充值,,1000.00,1000.00\nD,货款,,5.00,1005.00\n") // it covers the payout's day, and lacks its row
-	b.get(path).has(t, english("finance.bank.differs"), no)
+	b.Get(path).Has(t, English("finance.bank.differs"), no)
 	withdraw(0)
 
 	const returned = "D,#,14.10,,985.90\nD,退汇 #,,14.10,1000.00\n"
 	upload(returned)
-	b.get(path).has(t, english("finance.bank.agrees"))
+	b.Get(path).Has(t, English("finance.bank.agrees"))
 	withdraw(0)
 	awaitsStatement() // the payment: its return is reversed
 	withdraw(2)
-	b.get(path).has(t, english("finance.bank.none"))
+	b.Get(path).Has(t, English("finance.bank.none"))
 
 	upload("D,充值,,1000.00,1000.00\n" + returned)
 	pairTopUp()
-	b.get(path).has(t, english("finance.bank.agrees"))
+	b.Get(path).Has(t, English("finance.bank.agrees"))
 }
 
 func TestUnassignedReturnIsInToDo(t *testing.T) {
 	roundrobin.Skip(t, "another node shows the task once it has replicated the file")
 	t.Parallel()
-	s := newSite(t)
-	no := s.pay("o1", "14.10")
-	b := s.upToDate(apitest.Finance)
+	s := NewSite(t)
+	no := s.Pay("o1", "14.10")
+	b := s.UpToDate(apitest.Finance)
 	paid, err := s.As(apitest.Finance).Merchant("m1").WalletEntriesPage(t.Context(), client.EntryFilter{PayoutNo: no}, client.Page{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	rows := strings.NewReplacer("D", paid.Entries[0].Day, "#", no).Replace("D,#,14.10,,985.90\nD,退汇,,14.10,1000.00\n")
-	b.pressOn(b.upload("/upload/statement", "bank.csv", []byte("交易日期,摘要,借方发生额,贷方发生额,余额\n"+rows), "rail", "sandbox"), "import")
-	owner := s.upToDate(apitest.Owner)
-	owner.get(todoAddress).has(t, english("todo.bank_return"), "through=")
+	b.PressOn(b.Upload("/upload/statement", "bank.csv", []byte("交易日期,摘要,借方发生额,贷方发生额,余额\n"+rows), "rail", "sandbox"), "import")
+	owner := s.UpToDate(apitest.Owner)
+	owner.Get(TodoAddress).Has(t, English("todo.bank_return"), "through=")
 
 	bank, err := s.As(apitest.Finance).BankReconciliation(t.Context(), "2099-12-31", "CNY")
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.confirmed(b.pressOn(b.get(financePath("2099-12-31")+"&merchant=m1"), "accept", "item", bank.Differences[0].ID))
-	if strings.Contains(owner.get(todoAddress).html, english("todo.bank_return")) {
+	b.Confirmed(b.PressOn(b.Get(FinancePath("2099-12-31")+"&merchant=m1"), "accept", "item", bank.Differences[0].ID))
+	if strings.Contains(owner.Get(TodoAddress).HTML, English("todo.bank_return")) {
 		t.Error("the task outlasts the assignment")
 	}
 }
 
 func TestBatchReadsThePayFormsHeading(t *testing.T) {
 	t.Parallel()
-	newSite(t).as(apitest.Owner).post(Root+"/several", "do", "judge", "table", "Amount,Order number,Reason\n5,o1,Shipping\n").has(t, `value="ask"`)
+	NewSite(t).BrowserAs(apitest.Owner).Post(Root+"/several", "do", "judge", "table", "Amount,Order number,Reason\n5,o1,Shipping\n").Has(t, `value="ask"`)
 }

@@ -13,13 +13,13 @@ import (
 
 type decisionRow struct {
 	types.BankDecisionMade
-	When *moment
+	When *Moment
 }
 
-func (c *closingView) listDecisions(v *visit) {
+func (c *ClosingView) listDecisions(v *Visit) {
 	for _, d := range c.Bank.Decisions {
-		d.By = who(v, d.By)
-		c.Decisions = append(c.Decisions, decisionRow{d, v.at(&d.At)})
+		d.By = Who(v, d.By)
+		c.Decisions = append(c.Decisions, decisionRow{d, v.At(&d.At)})
 	}
 }
 
@@ -27,11 +27,11 @@ func (c *closingView) listDecisions(v *visit) {
 const filesShown = 62
 
 // listFiles lists the latest files that a reconciliation rests on.
-func (f *financeView) listFiles(v *visit) error {
+func (f *financeView) listFiles(v *Visit) error {
 	if !f.Decide {
 		return nil
 	}
-	all, err := v.api.StatementFiles(v.Context())
+	all, err := v.API.StatementFiles(v.Context())
 	if client.IsNotFound(err) { // the server stores none
 		return nil
 	}
@@ -42,18 +42,18 @@ func (f *financeView) listFiles(v *visit) error {
 }
 
 // decideItems acts on the selected lines and items.
-func decideItems(v *visit) error {
-	d := types.BankDecision{Action: v.action(), Day: v.PostFormValue("day"), Currency: v.about.Profile.Currency, Why: v.text("why")}
+func decideItems(v *Visit) error {
+	d := types.BankDecision{Action: v.Action(), Day: v.PostFormValue("day"), Currency: v.About.Profile.Currency, Why: v.Text("why")}
 	d.Items = slices.Compact(slices.Sorted(strings.FieldsSeq(strings.Join(slices.Concat(v.PostForm["item"], v.PostForm["rest"]), " "))))
 	switch {
 	case len(d.Items) == 0:
-		return v.wrong("finance.select")
+		return v.Wrong("finance.select")
 	case d.Action == domain.ReconcileExplain && d.Why == "":
-		return v.wrong("finance.why.missing")
+		return v.Wrong("finance.why.missing")
 	case d.Action == domain.ReconcilePair:
 		return decideBank(v, d)
 	}
-	bank, err := v.api.BankReconciliation(v.Context(), d.Day, d.Currency, openedLine(v))
+	bank, err := v.API.BankReconciliation(v.Context(), d.Day, d.Currency, OpenedLine(v))
 	if err != nil {
 		return err
 	}
@@ -82,19 +82,19 @@ func decideItems(v *visit) error {
 }
 
 // explainItems asks first if the bank calls one of them a return, since a customer may be unpaid.
-func explainItems(v *visit, d types.BankDecision, items []types.ReconcilingItem) error {
-	c := confirmation{Action: "explain_return", Everywhere: true, Danger: true}
+func explainItems(v *Visit, d types.BankDecision, items []types.ReconcilingItem) error {
+	c := Confirmation{Action: "explain_return", Everywhere: true, Danger: true}
 	for _, it := range items {
-		amount, err := showMoney(it.Amount)
+		amount, err := ShowMoney(it.Amount)
 		if err != nil {
 			return err
 		}
 		if it.Return {
-			c.Facts = append(c.Facts, keyValue{it.Day, amount + " " + it.Text + " " + it.Counterparty})
+			c.Facts = append(c.Facts, KeyValue{Key: it.Day, Value: amount + " " + it.Text + " " + it.Counterparty})
 		}
 	}
 	if len(c.Facts) > 0 {
-		if err := v.confirm(c); err != nil {
+		if err := v.Confirm(c); err != nil {
 			return err
 		}
 	}
@@ -102,59 +102,59 @@ func explainItems(v *visit, d types.BankDecision, items []types.ReconcilingItem)
 }
 
 // walletFact names the wallet that an entry goes to.
-func walletFact(v *visit) keyValue {
-	return keyValue{v.say("finance.wallet"), shopLabel(v, v.merchant.ID())}
+func walletFact(v *Visit) KeyValue {
+	return KeyValue{Key: v.Say("finance.wallet"), Value: shopLabel(v, v.Merchant.ID())}
 }
 
-func decideBank(v *visit, d types.BankDecision) error {
-	_, err := v.api.DecideReconciliation(v.Context(), d, v.key(hashOf(d.Action+strings.Join(d.Items, " "))))
+func decideBank(v *Visit, d types.BankDecision) error {
+	_, err := v.API.DecideReconciliation(v.Context(), d, v.Key(HashOf(d.Action+strings.Join(d.Items, " "))))
 	return err
 }
 
 // bookingReference differs for each form, since rows whose booking was undone need a new reference.
-func bookingReference(v *visit, rows types.BankItems) string {
-	return "bank-" + rows.Day + "-" + hashOf(v.PostFormValue("key") + strings.Join(rows.Items, " "))[:8]
+func bookingReference(v *Visit, rows types.BankItems) string {
+	return "bank-" + rows.Day + "-" + HashOf(v.PostFormValue("key") + strings.Join(rows.Items, " "))[:8]
 }
 
 // requireJustBooked accepts rows that are no longer open only if their confirmation is sent a second time.
-func requireJustBooked(v *visit, rows types.BankItems) error {
-	if v.PostFormValue(confirmField) != "" {
-		latest, err := v.merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{v.PostFormValue("book_as")}}, client.Page{})
+func requireJustBooked(v *Visit, rows types.BankItems) error {
+	if v.PostFormValue(ConfirmField) != "" {
+		latest, err := v.Merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{v.PostFormValue("book_as")}}, client.Page{})
 		if err != nil || slices.ContainsFunc(latest.Entries, func(e types.Entry) bool { return e.Reference == bookingReference(v, rows) }) {
 			return err
 		}
 	}
-	return v.wrong("problem.ITEM_NOT_OPEN")
+	return v.Wrong("problem.ITEM_NOT_OPEN")
 }
 
-func bookRows(v *visit, rows types.BankItems, items []types.ReconcilingItem) error {
-	currency, sum, count := domain.Currency(v.about.Profile.Currency), int64(0), 0
+func bookRows(v *Visit, rows types.BankItems, items []types.ReconcilingItem) error {
+	currency, sum, count := domain.Currency(v.About.Profile.Currency), int64(0), 0
 	for _, it := range items {
-		sum, count = sum+minorOf(it.Amount), count+max(it.Count, 1)
+		sum, count = sum+MinorOf(it.Amount), count+max(it.Count, 1)
 	}
 	if sum == 0 {
-		return v.wrong("problem.ITEMS_UNBALANCED")
+		return v.Wrong("problem.ITEMS_UNBALANCED")
 	}
-	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: minor(max(sum, -sum), currency), Reference: bookingReference(v, rows), Rows: &rows}
-	if err := v.confirm(confirmation{Action: "adjust", Amount: &a.Money, Everywhere: true, Facts: []keyValue{
+	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: Minor(max(sum, -sum), currency), Reference: bookingReference(v, rows), Rows: &rows}
+	if err := v.Confirm(Confirmation{Action: "adjust", Amount: &a.Money, Everywhere: true, Facts: []KeyValue{
 		walletFact(v),
-		{v.say("finance.category"), v.label(explain.WalletCategory, a.Category)},
-		{explain.Header(v.lang, "", "lines"), strconv.Itoa(count)},
+		{Key: v.Say("finance.category"), Value: v.Label(explain.WalletCategory, a.Category)},
+		{Key: explain.Header(v.Lang, "", "lines"), Value: strconv.Itoa(count)},
 	}}); err != nil {
 		return err
 	}
-	_, err := v.merchant.Adjust(v.Context(), a, v.key(a.Reference))
+	_, err := v.Merchant.Adjust(v.Context(), a, v.Key(a.Reference))
 	return err
 }
 
 // takeBack undoes a decision, or withdraws a file.
-func takeBack(v *visit) error {
-	d := types.BankDecision{Action: v.action(), Items: v.PostForm[v.action()], Why: v.text("withdraw_why")}
+func takeBack(v *Visit) error {
+	d := types.BankDecision{Action: v.Action(), Items: v.PostForm[v.Action()], Why: v.Text("withdraw_why")}
 	switch {
 	case len(d.Items) == 0:
-		return v.wrong("finance.select")
+		return v.Wrong("finance.select")
 	case d.Action == domain.ReconcileWithdraw && d.Why == "":
-		return v.wrong("finance.why.missing")
+		return v.Wrong("finance.why.missing")
 	}
 	return decideBank(v, d)
 }

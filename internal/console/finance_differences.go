@@ -17,11 +17,11 @@ import (
 // differenceRow is a line of the month's list.
 type differenceRow struct {
 	types.Difference
-	Form                form // for the line's merchant
+	Form                Form // for the line's merchant
 	Title, Advice, Shop string
 	Link, More          string // open its items, and their next page
 	Opened              *types.OpenedDifference
-	Found, Settled      *moment // of its break
+	Found, Settled      *Moment // of its break
 	Allowed             bool    // the person may take its step
 }
 
@@ -51,7 +51,7 @@ func awaitsStatement(bank *types.BankReconciliation, d types.Difference) bool {
 }
 
 // listDifferences shows only the merchant's breaks to a person who may not see the accounts.
-func (f *financeView) listDifferences(v *visit) {
+func (f *financeView) listDifferences(v *Visit) {
 	bank := f.Closing.Bank
 	if bank == nil {
 		f.listBreaks(v)
@@ -77,7 +77,7 @@ func (f *financeView) listDifferences(v *visit) {
 	}
 }
 
-func (f *financeView) listBreaks(v *visit) {
+func (f *financeView) listBreaks(v *Visit) {
 	for i, b := range f.Breaks {
 		var opened *types.OpenedDifference
 		if b.Break == v.URL.Query().Get("open") {
@@ -86,22 +86,22 @@ func (f *financeView) listBreaks(v *visit) {
 			f.MoreBreaks++
 			continue
 		}
-		d := types.Difference{ID: b.Break, Kind: "break", Step: b.Step, Merchant: v.merchant.ID(), PayoutNo: b.PayoutNo, Break: &b}
+		d := types.Difference{ID: b.Break, Kind: "break", Step: b.Step, Merchant: v.Merchant.ID(), PayoutNo: b.PayoutNo, Break: &b}
 		f.Differences = append(f.Differences, f.newRow(v, d, opened))
 	}
 }
 
-func (f *financeView) newRow(v *visit, d types.Difference, opened *types.OpenedDifference) differenceRow {
+func (f *financeView) newRow(v *Visit, d types.Difference, opened *types.OpenedDifference) differenceRow {
 	row := differenceRow{Difference: d, Form: *f.Form, Title: titleOf(v, d), Advice: adviceOn(v, d)}
 	row.Form.Merchant = cmp.Or(d.Merchant, row.Form.Merchant)
 	row.Allowed = f.Decide
 	if d.NeedsAdministrator {
-		row.Allowed = v.can("record-recovery")
+		row.Allowed = v.Can("record-recovery")
 	}
-	if len(v.shops) > 1 {
+	if len(v.Shops) > 1 {
 		row.Shop = shopLabel(v, d.Merchant)
 	}
-	address := financePath(f.Closing.Day) + "&open=" + url.QueryEscape(d.ID)
+	address := FinancePath(f.Closing.Day) + "&open=" + url.QueryEscape(d.ID)
 	if d.Count > 1 || d.Step == "pair" || d.Step == "" {
 		row.Link = address + "#opened"
 	}
@@ -112,26 +112,26 @@ func (f *financeView) newRow(v *visit, d types.Difference, opened *types.OpenedD
 		}
 	}
 	if b := d.Break; b != nil && !b.OpenedAt.IsZero() {
-		row.Found, row.Settled = v.at(&b.OpenedAt), v.at(b.SettledAt)
+		row.Found, row.Settled = v.At(&b.OpenedAt), v.At(b.SettledAt)
 	}
 	return row
 }
 
 // shopLabel is a merchant's name, or its ID if the page has not read that.
-func shopLabel(v *visit, id string) string {
-	if id == v.merchant.ID() {
-		return cmp.Or(v.about.Profile.Name, id)
+func shopLabel(v *Visit, id string) string {
+	if id == v.Merchant.ID() {
+		return cmp.Or(v.About.Profile.Name, id)
 	}
-	if i := slices.IndexFunc(v.shops, func(s types.Balance) bool { return s.Merchant == id }); i >= 0 {
-		return cmp.Or(v.shops[i].Name, id)
+	if i := slices.IndexFunc(v.Shops, func(s types.Balance) bool { return s.Merchant == id }); i >= 0 {
+		return cmp.Or(v.Shops[i].Name, id)
 	}
 	return id
 }
 
-func titleOf(v *visit, d types.Difference) string {
-	title := v.say("finance.item." + d.Kind)
+func titleOf(v *Visit, d types.Difference) string {
+	title := v.Say("finance.item." + d.Kind)
 	if d.Kind == "break" && d.Break != nil {
-		title = v.say("finance.break", "kind", v.label(explain.BreakKind, d.Break.Kind))
+		title = v.Say("finance.break", "kind", v.Label(explain.BreakKind, d.Break.Kind))
 	}
 	if d.Count > 1 {
 		title += " (" + strconv.Itoa(d.Count) + ")"
@@ -140,8 +140,8 @@ func titleOf(v *visit, d types.Difference) string {
 }
 
 // adviceOn describes a line's step, in the words for its kind if there are any.
-func adviceOn(v *visit, d types.Difference) string {
-	return v.say(differenceAdviceKey(d), "payout", d.PayoutNo, "reference", d.Reference, "wallet", shopLabel(v, cmp.Or(d.Merchant, v.merchant.ID())), "category", v.label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
+func adviceOn(v *Visit, d types.Difference) string {
+	return v.Say(differenceAdviceKey(d), "payout", d.PayoutNo, "reference", d.Reference, "wallet", shopLabel(v, cmp.Or(d.Merchant, v.Merchant.ID())), "category", v.Label(explain.WalletCategory, cmp.Or(d.Category, "fee")))
 }
 
 func differenceAdviceKey(d types.Difference) string {
@@ -152,7 +152,7 @@ func differenceAdviceKey(d types.Difference) string {
 		return "finance.step.assign.repayment"
 	case d.Step == "select" && d.Category != "": // an open entry keeps it from being booked
 		return "finance.step.select.booked"
-	case hasText(key + "." + d.Kind):
+	case HasText(key + "." + d.Kind):
 		key += "." + d.Kind
 	case elsewhere && d.Kind == "break":
 		return "break.advice." + d.Break.Kind
@@ -161,19 +161,19 @@ func differenceAdviceKey(d types.Difference) string {
 }
 
 // accept takes the steps of the selected lines. It asks first unless each can be undone, and concerns no customer.
-func accept(v *visit, d types.BankDecision, bank types.BankReconciliation) error {
-	d.Why, d.Wallet = v.say("finance.item.other_business"), v.merchant.ID()
-	c, routine := confirmation{Action: "accept", Everywhere: true}, true
+func accept(v *Visit, d types.BankDecision, bank types.BankReconciliation) error {
+	d.Why, d.Wallet = v.Say("finance.item.other_business"), v.Merchant.ID()
+	c, routine := Confirmation{Action: "accept", Everywhere: true}, true
 	for _, line := range bank.Differences {
 		if !slices.Contains(d.Items, line.ID) {
 			continue
 		}
 		routine = routine && line.Break == nil && slices.Contains([]string{"pair", "book", "explain"}, line.Step)
-		amount, err := showMoney(line.Amount)
+		amount, err := ShowMoney(line.Amount)
 		if line.Step == "pair" || line.Step == "reassign" {
-			amount, err = showMoney(line.Statement)
+			amount, err = ShowMoney(line.Statement)
 		} else if line.Break != nil {
-			amount, err = showMoney(line.Break.Theirs)
+			amount, err = ShowMoney(line.Break.Theirs)
 		}
 		if err != nil {
 			return err
@@ -182,13 +182,13 @@ func accept(v *visit, d types.BankDecision, bank types.BankReconciliation) error
 		if line.Step == "book" { // the advice for its kind offers a choice, which has been made
 			step.Kind = ""
 		}
-		c.Facts = append(c.Facts, keyValue{titleOf(v, line), amount + " " + line.Text + " · " + adviceOn(v, step)})
+		c.Facts = append(c.Facts, KeyValue{Key: titleOf(v, line), Value: amount + " " + line.Text + " · " + adviceOn(v, step)})
 	}
 	if len(c.Facts) == 0 { // the API knows whether it is a retry
 		return decideBank(v, d)
 	}
-	if len(c.Facts) < len(d.Items) && v.PostFormValue(confirmField) == "" {
-		return v.wrong("problem.ITEM_NOT_OPEN")
+	if len(c.Facts) < len(d.Items) && v.PostFormValue(ConfirmField) == "" {
+		return v.Wrong("problem.ITEM_NOT_OPEN")
 	}
 	warnings, err := overdrafts(v, d, bank)
 	if err != nil {
@@ -198,20 +198,20 @@ func accept(v *visit, d types.BankDecision, bank types.BankReconciliation) error
 	if routine && c.Warning == "" {
 		return decideBank(v, d)
 	}
-	if err := v.confirm(c); err != nil {
+	if err := v.Confirm(c); err != nil {
 		return err
 	}
 	return decideBank(v, d)
 }
 
 // overdrafts has a warning for each wallet that cannot cover the entries of the selected lines.
-func overdrafts(v *visit, d types.BankDecision, bank types.BankReconciliation) (warnings []string, _ error) {
+func overdrafts(v *Visit, d types.BankDecision, bank types.BankReconciliation) (warnings []string, _ error) {
 	changes := map[string]int64{}
 	for _, line := range bank.Differences {
 		if !slices.Contains(d.Items, line.ID) || !slices.Contains([]string{"book", "return", "repayment"}, line.Step) {
 			continue
 		}
-		changes[cmp.Or(line.Merchant, d.Wallet)] += minorOf(line.Amount)
+		changes[cmp.Or(line.Merchant, d.Wallet)] += MinorOf(line.Amount)
 	}
 	maps.DeleteFunc(changes, func(_ string, change int64) bool { return change >= 0 })
 	for _, merchant := range slices.Sorted(maps.Keys(changes)) {
@@ -220,42 +220,42 @@ func overdrafts(v *visit, d types.BankDecision, bank types.BankReconciliation) (
 			return nil, err
 		}
 		if lacking := -changes[merchant] - available; lacking > 0 {
-			money, err := showMoney(minor(lacking, domain.Currency(d.Currency)))
+			money, err := ShowMoney(Minor(lacking, domain.Currency(d.Currency)))
 			if err != nil {
 				return nil, err
 			}
-			warnings = append(warnings, v.say("confirm.accept.overdraws", "wallet", shopLabel(v, merchant), "money", money))
+			warnings = append(warnings, v.Say("confirm.accept.overdraws", "wallet", shopLabel(v, merchant), "money", money))
 		}
 	}
 	return warnings, nil
 }
 
-func availableTo(v *visit, merchant string) (int64, error) {
-	found, err := v.api.Merchant(merchant).Wallet(v.Context())
+func availableTo(v *Visit, merchant string) (int64, error) {
+	found, err := v.API.Merchant(merchant).Wallet(v.Context())
 	if err != nil || len(found.Balances) == 0 {
 		return 0, err
 	}
-	return minorOf(types.Sum(found.Balances[0].Available)), nil
+	return MinorOf(types.Sum(found.Balances[0].Available)), nil
 }
 
 // assign says which payout a credit belongs to. A part of a payout moves no money yet, so it needs no confirmation
 // unless somebody else sent it.
-func assign(v *visit, d types.BankDecision, bank types.BankReconciliation) error {
-	d.Action, d.PayoutNo = "accept", strings.ToUpper(v.text("payout_no"))
+func assign(v *Visit, d types.BankDecision, bank types.BankReconciliation) error {
+	d.Action, d.PayoutNo = "accept", strings.ToUpper(v.Text("payout_no"))
 	if d.PayoutNo == "" {
-		return v.wrong("finance.payout.missing")
+		return v.Wrong("finance.payout.missing")
 	}
-	c := confirmation{Action: "assign", Everywhere: true, Facts: []keyValue{v.fact("payout_no", d.PayoutNo)}}
-	if p, err := v.merchant.Payout(v.Context(), d.PayoutNo); err == nil { // else it may be another shop's, which the API checks
+	c := Confirmation{Action: "assign", Everywhere: true, Facts: []KeyValue{v.Fact("payout_no", d.PayoutNo)}}
+	if p, err := v.Merchant.Payout(v.Context(), d.PayoutNo); err == nil { // else it may be another shop's, which the API checks
 		isPart := func(line types.Difference) bool { return line.ID == d.Items[0] && line.Amount != types.Sum(p.Money) }
 		if sender := otherSender(bank, d.Items[0], p.Payee); sender != "" {
-			c.Warning, c.Danger = v.say("confirm.assign.other_party", "party", sender), true
+			c.Warning, c.Danger = v.Say("confirm.assign.other_party", "party", sender), true
 		} else if slices.ContainsFunc(bank.Differences, isPart) {
 			return decideBank(v, d)
 		}
-		c.Payout, c.Facts = &p, append(c.Facts, v.fact("order_no", p.OrderNo), walletFact(v))
+		c.Payout, c.Facts = &p, append(c.Facts, v.Fact("order_no", p.OrderNo), walletFact(v))
 	}
-	if err := v.confirm(c); err != nil {
+	if err := v.Confirm(c); err != nil {
 		return err
 	}
 	return decideBank(v, d)

@@ -8,23 +8,24 @@ import (
 	"github.com/amends-ledger/amends/internal/api/apitest"
 )
 
-func (s *site) today() string {
-	s.t.Helper()
-	books, err := s.As(apitest.Finance).Merchant("m1").Reconciliation(s.t.Context())
+// Today is the merchant's current day.
+func (s *Site) Today() string {
+	s.T.Helper()
+	books, err := s.As(apitest.Finance).Merchant("m1").Reconciliation(s.T.Context())
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	return books.Today
 }
 
 // importRows imports rows whose D is today, and returns the result page and the IDs of the lines by kind.
-func importRows(s *site, rows string) (shown, map[string]string) {
-	s.t.Helper()
-	b, file := s.upToDate(apitest.Finance), strings.ReplaceAll("交易日期,摘要,支出,收入,余额,对方户名\n"+rows, "\nD,", "\n"+s.today()+",")
-	result := b.pressOn(b.upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox"), "import")
-	bank, err := s.As(apitest.Finance).BankReconciliation(s.t.Context(), s.today(), "CNY")
+func importRows(s *Site, rows string) (Shown, map[string]string) {
+	s.T.Helper()
+	b, file := s.UpToDate(apitest.Finance), strings.ReplaceAll("交易日期,摘要,支出,收入,余额,对方户名\n"+rows, "\nD,", "\n"+s.Today()+",")
+	result := b.PressOn(b.Upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox"), "import")
+	bank, err := s.As(apitest.Finance).BankReconciliation(s.T.Context(), s.Today(), "CNY")
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	lines := map[string]string{}
 	for _, d := range bank.Differences {
@@ -35,39 +36,39 @@ func importRows(s *site, rows string) (shown, map[string]string) {
 
 func TestUploadAndFinanceGiveTheSameCounts(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.pay("o1", "14.10")
-	s.pay("o2", "5.00")
+	s := NewSite(t)
+	no := s.Pay("o1", "14.10")
+	s.Pay("o2", "5.00")
 	result, _ := importRows(s, "D,充值,,1000.00,1000.00,\nD,"+no+",14.20,,985.80,\nD,补偿,5.00,,980.80,\n")
-	result.has(t, english("finance.lines")+"</dt><dd>3<")
-	s.upToDate(apitest.Finance).get(financePath(s.today())+"&merchant=m1").has(t, english("finance.lines")+" <b>3<")
+	result.Has(t, English("finance.lines")+"</dt><dd>3<")
+	s.UpToDate(apitest.Finance).Get(FinancePath(s.Today())+"&merchant=m1").Has(t, English("finance.lines")+" <b>3<")
 }
 
 func TestExplainingABanksReturnAsksOnce(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	_, lines := importRows(s, "D,退汇,,70.00,70.00,青山茶厂\nD,货款,,9.00,79.00,\n")
-	b, path := s.upToDate(apitest.Finance), financePath(s.today())+"&merchant=m1"
-	b.pressOn(b.get(path), "explain", "item", lines["other_business"], "why", "sales")
-	b.get(path).lacks(t, lines["other_business"], "青山茶厂")
-	asked := b.pressOn(b.get(path), "explain", "item", lines["possible_return"], "why", "a supplier")
-	asked.has(t, english("confirm.explain_return.effect"))
-	b.get(path).has(t, lines["possible_return"], "青**")
-	b.confirmed(asked)
-	b.get(path).lacks(t, lines["possible_return"])
+	b, path := s.UpToDate(apitest.Finance), FinancePath(s.Today())+"&merchant=m1"
+	b.PressOn(b.Get(path), "explain", "item", lines["other_business"], "why", "sales")
+	b.Get(path).Lacks(t, lines["other_business"], "青山茶厂")
+	asked := b.PressOn(b.Get(path), "explain", "item", lines["possible_return"], "why", "a supplier")
+	asked.Has(t, English("confirm.explain_return.effect"))
+	b.Get(path).Has(t, lines["possible_return"], "青**")
+	b.Confirmed(asked)
+	b.Get(path).Lacks(t, lines["possible_return"])
 }
 
 func TestAcceptingWarnsOfAnOverdraft(t *testing.T) {
 	t.Parallel()
 	for fee, warns := range map[string]bool{"1000.00": false, "1000.01": true} { // the wallet has 1000.00
-		s := newSite(t)
+		s := NewSite(t)
 		_, lines := importRows(s, "D,手续费,"+fee+",,0.00,\n")
-		b := s.upToDate(apitest.Finance)
-		asked := b.pressOn(b.get(financePath(s.today())+"&merchant=m1"), "accept", "item", lines["unbooked_fee"])
+		b := s.UpToDate(apitest.Finance)
+		asked := b.PressOn(b.Get(FinancePath(s.Today())+"&merchant=m1"), "accept", "item", lines["unbooked_fee"])
 		if warns {
-			asked.has(t, english("confirm.accept.effect"), `id="warning"`, "¥0.01")
+			asked.Has(t, English("confirm.accept.effect"), `id="warning"`, "¥0.01")
 		} else {
-			asked.has(t, english("finance.decided.book", "money", "¥1,000.00"))
+			asked.Has(t, English("finance.decided.book", "money", "¥1,000.00"))
 		}
 	}
 }
@@ -109,7 +110,7 @@ func TestNewMonthIsNoAlarm(t *testing.T) {
 		f.Today = "2026-04-10"
 		f.Months = []types.BookMonth{{}, {State: c.march, LastDay: "2026-03-31"}}
 		for day, isRunning := range map[string]bool{f.Today: true, "2026-04-30": true, "2026-03-31": false} {
-			f.Closing = &closingView{Day: day, Bank: &types.BankReconciliation{StatementsEnd: c.statementsEnd, Differences: []types.Difference{c.open}}}
+			f.Closing = &ClosingView{Day: day, Bank: &types.BankReconciliation{StatementsEnd: c.statementsEnd, Differences: []types.Difference{c.open}}}
 			if got := f.AwaitsMonthsEnd(); got != (c.want && isRunning) {
 				t.Errorf("%s, up to %s: got %t", name, day, got)
 			}
@@ -121,7 +122,7 @@ func TestFirstDayOfADueMonthIsNoAlarm(t *testing.T) {
 	t.Parallel()
 	for kind, want := range map[string]bool{"other_business": true, "payout_fee": true, "possible_return": false, "unnumbered_payout": false} {
 		var f financeView
-		f.Closing = &closingView{Day: "2026-04-30", Bank: &types.BankReconciliation{StatementsEnd: "2026-04-01"}}
+		f.Closing = &ClosingView{Day: "2026-04-30", Bank: &types.BankReconciliation{StatementsEnd: "2026-04-01"}}
 		f.Differences = []differenceRow{{Difference: types.Difference{Kind: kind, Day: "2026-04-01"}}}
 		if got := f.AwaitsStatement(); got != want {
 			t.Errorf("%s: got %t", kind, got)

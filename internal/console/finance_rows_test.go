@@ -9,7 +9,7 @@ import (
 
 func TestStatementPartsAreOneRow(t *testing.T) {
 	of := func(id string, n int) types.Statement {
-		return types.Statement{Statement: id, Lines: n, Breaks: n, Paid: minor(int64(n)*150, "CNY"), Returned: minor(int64(n), "CNY")}
+		return types.Statement{Statement: id, Lines: n, Breaks: n, Paid: Minor(int64(n)*150, "CNY"), Returned: Minor(int64(n), "CNY")}
 	}
 	got := joinStatementParts([]types.Statement{of("b/2", 1), of("a/3", 0), of("a/2", 2), of("a/1", 3), of("c/1", 1)})
 	if want := []types.Statement{of("b/2", 1), of("a", 5), of("c/1", 1)}; !slices.Equal(got, want) {
@@ -32,7 +32,7 @@ func TestDifferenceAdvice(t *testing.T) {
 		"select.booked":            {Kind: "payout_fee", Step: "select", Category: "fee"},
 		"upload.outstanding_entry": {Kind: "outstanding_entry", Step: "upload"},
 	} {
-		if got := differenceAdviceKey(d); got != "finance.step."+want || !hasText(got) {
+		if got := differenceAdviceKey(d); got != "finance.step."+want || !HasText(got) {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}

@@ -1,4 +1,4 @@
 package console
 
-// financeScreen has the pages.
-var financeScreen = screen{templates: templateFiles, handlers: []handler{financeHandler, pastHandler, walletHandler}}
+// FinanceScreen has the pages.
+var FinanceScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{financeHandler, pastHandler, walletHandler}}

@@ -60,19 +60,19 @@ func closableDays(books types.Reconciliation, shown string) (days []closableDay)
 	return days
 }
 
-// dueMonth is a row for To do and Home while last month is not closed, and the person can close it. It is nil
+// DueMonth is a row for To do and Home while last month is not closed, and the person can close it. It is nil
 // otherwise, and if the books cannot be read: Finance reports that.
-func dueMonth(v *visit) *taskRow {
-	if v.merchant.ID() == "" || !v.open(&financePage) || !v.can("close-day") {
+func DueMonth(v *Visit) *TaskRow {
+	if v.Merchant.ID() == "" || !v.Open(&FinancePage) || !v.Can("close-day") {
 		return nil
 	}
-	books, err := v.merchant.Reconciliation(v.Context())
+	books, err := v.Merchant.Reconciliation(v.Context())
 	if err != nil || len(books.Months) < 2 || books.Months[1].State != "due" {
 		return nil
 	}
 	month := books.Months[1]
-	row := &taskRow{What: v.say("todo.month", "month", month.Month), Href: financePath(month.LastDay), Next: v.say("todo.next.break"), Tone: "wait"}
+	row := &TaskRow{What: v.Say("todo.month", "month", month.Month), Href: FinancePath(month.LastDay), Next: v.Say("todo.next.break"), Tone: "wait"}
 	row.Detail = month.Month // see shopTasks.Version
-	row.pin(v.pinnedMerchant())
+	row.Pin(v.PinnedMerchant())
 	return row
 }

@@ -17,15 +17,15 @@ import (
 
 func TestFinanceLeadsThroughThreeSteps(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	path := financePath(s.today()) + "&merchant=m1"
-	afterSteps := func(done int) (*browser, shown) {
+	s := NewSite(t)
+	path := FinancePath(s.Today()) + "&merchant=m1"
+	afterSteps := func(done int) (*Browser, Shown) {
 		t.Helper()
-		b := s.upToDate(apitest.Finance)
-		page := b.get(path)
+		b := s.UpToDate(apitest.Finance)
+		page := b.Get(path)
 		for i, id := range []string{"uploading", "breaks", "closing"} {
-			if strings.Contains(wordsAt(t, page, id), english("finance.stage.done")) != (i < done) {
-				t.Errorf("after %d steps: %s", done, wordsAt(t, page, id))
+			if strings.Contains(WordsAt(t, page, id), English("finance.stage.done")) != (i < done) {
+				t.Errorf("after %d steps: %s", done, WordsAt(t, page, id))
 			}
 		}
 		return b, page
@@ -34,18 +34,18 @@ func TestFinanceLeadsThroughThreeSteps(t *testing.T) {
 	importRows(s, "D,充值,,1000.00,1000.00,\n")
 	b, page := afterSteps(1)
 	want := []string{`id="upload"`, `id="open-lines"`, `id="suggestions"`, `id="items"`, `name="do" value="close"`}
-	got := regexp.MustCompile(strings.Join(want, "|")).FindAllString(page.html, -1)
+	got := regexp.MustCompile(strings.Join(want, "|")).FindAllString(page.HTML, -1)
 	if !slices.Equal(got, want) {
 		t.Errorf("the page has %v, want %v", got, want)
 	}
-	b.pressOn(page, "accept")
+	b.PressOn(page, "accept")
 	b, page = afterSteps(2)
-	asked := b.pressOn(page, "close")
-	asked.has(t, english("confirm.close_today"))
-	asked.lacks(t, `id="warning"`)
-	b.confirmed(asked)
+	asked := b.PressOn(page, "close")
+	asked.Has(t, English("confirm.close_today"))
+	asked.Lacks(t, `id="warning"`)
+	b.Confirmed(asked)
 	_, page = afterSteps(3)
-	page.lacks(t, `name="do" value="close"`)
+	page.Lacks(t, `name="do" value="close"`)
 }
 
 func TestClosableDays(t *testing.T) {
@@ -85,9 +85,9 @@ func TestStatementIsNamedByItsPeriod(t *testing.T) {
 	zone := time.FixedZone("Shanghai", 8*60*60)
 	march := func(day int) time.Time { return time.Date(2026, time.March, day, 0, 0, 0, 0, zone).UTC() }
 	for want, s := range map[string]types.Statement{
-		english("finance.statement.name", "period", "2026-03"):                 {From: march(1), To: march(32)},
-		english("finance.statement.name", "period", "2026-03-01 – 2026-04-01"): {From: march(1), To: march(33)},
-		english("finance.statement.paired", "period", "2026-03-05"):            {Statement: "paired-abc/1", From: march(5), To: march(6)},
+		English("finance.statement.name", "period", "2026-03"):                 {From: march(1), To: march(32)},
+		English("finance.statement.name", "period", "2026-03-01 – 2026-04-01"): {From: march(1), To: march(33)},
+		English("finance.statement.paired", "period", "2026-03-05"):            {Statement: "paired-abc/1", From: march(5), To: march(6)},
 	} {
 		got := statementName(explain.English, zone, s)
 		if got != want {
@@ -98,21 +98,21 @@ func TestStatementIsNamedByItsPeriod(t *testing.T) {
 
 func TestOrdinaryMonthClosesInFiveSubmissions(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.pay("o1", "14.10")
-	b, day := s.upToDate(apitest.Finance), s.today()
+	s := NewSite(t)
+	s.Pay("o1", "14.10")
+	b, day := s.UpToDate(apitest.Finance), s.Today()
 	file := strings.ReplaceAll("交易日期,摘要,借方发生额,贷方发生额,余额\nD,充值,,1000.00,1000.00\nD,转账,14.10,,985.90\nD,货款,,50.00,1035.90\nD,服务费,3.00,,1032.90\n", "D", day)
-	preview := b.upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
-	b.pressOn(preview, "import")
-	page := b.get(financePath(day) + "&merchant=m1")
-	page.has(t, english("finance.suggestions.fee", "money", "−¥3.00"))
+	preview := b.Upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
+	b.PressOn(preview, "import")
+	page := b.Get(FinancePath(day) + "&merchant=m1")
+	page.Has(t, English("finance.suggestions.fee", "money", "−¥3.00"))
 	ticked := []string{"day", day}
-	for _, box := range regexp.MustCompile(`(?:<input|"checkbox") name="(item|rest)" value="([^"]+)"`).FindAllStringSubmatch(page.html, -1) {
+	for _, box := range regexp.MustCompile(`(?:<input|"checkbox") name="(item|rest)" value="([^"]+)"`).FindAllStringSubmatch(page.HTML, -1) {
 		ticked = append(ticked, box[1], box[2])
 	}
-	settled := b.act(page.at, "accept", ticked...)
-	settled.has(t, english("finance.bank.agrees"), english("finance.breaks.none"))
-	b.confirmed(b.pressOn(settled, "close")).has(t, english("finance.closed_through"))
+	settled := b.Act(page.At, "accept", ticked...)
+	settled.Has(t, English("finance.bank.agrees"), English("finance.breaks.none"))
+	b.Confirmed(b.PressOn(settled, "close")).Has(t, English("finance.closed_through"))
 }
 
 // skippingClock is ahead of the tests' clock by a number of days.
@@ -123,12 +123,12 @@ func (c *skippingClock) Now() time.Time { return clocktest.Now().AddDate(0, 0, i
 func TestToDoSaysWhenAMonthIsDue(t *testing.T) {
 	t.Parallel()
 	now := new(skippingClock)
-	s := newClearingSite(t, func(o *api.Options) { o.Clock = now })
-	due := english("todo.month", "month", s.today()[:len("2006-01")])
-	s.wang.get(todoAddress).lacks(t, due)
+	s := NewClearingSite(t, func(o *api.Options) { o.Clock = now })
+	due := English("todo.month", "month", s.Today()[:len("2006-01")])
+	s.Wang.Get(TodoAddress).Lacks(t, due)
 	now.days.Store(20)
-	owner := s.session(apitest.Platform)
-	owner.get(todoAddress).has(t, due)
-	owner.get(Root+"/home").has(t, due)
-	s.session(apitest.Agent).get(todoAddress).lacks(t, due)
+	owner := s.Session(apitest.Platform)
+	owner.Get(TodoAddress).Has(t, due)
+	owner.Get(Root+"/home").Has(t, due)
+	s.Session(apitest.Agent).Get(TodoAddress).Lacks(t, due)
 }

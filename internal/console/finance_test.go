@@ -16,11 +16,11 @@ func TestReconcileAndClose(t *testing.T) {
 		t.Skip("long: a whole journey")
 	}
 	t.Parallel()
-	s := newSite(t)
-	b, books := s.as(apitest.Finance), s.As(apitest.Finance).Merchant("m1")
+	s := NewSite(t)
+	b, books := s.BrowserAs(apitest.Finance), s.As(apitest.Finance).Merchant("m1")
 	reconcile := func(file string) string {
 		t.Helper()
-		return wordsAt(t, b.pressOn(b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox"), "import"), "uploaded")
+		return WordsAt(t, b.PressOn(b.Upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox"), "import"), "uploaded")
 	}
 	state := func() types.Reconciliation {
 		t.Helper()
@@ -30,38 +30,38 @@ func TestReconcileAndClose(t *testing.T) {
 		}
 		return got
 	}
-	download := func() string { return b.get(Root + "/upload/statement?download=sandbox&merchant=m1").html }
+	download := func() string { return b.Get(Root + "/upload/statement?download=sandbox&merchant=m1").HTML }
 	for _, order := range []string{"o1", "o2"} { // the second statement repeats the first one's line
-		s.pay(order, "12.30")
+		s.Pay(order, "12.30")
 		if got := reconcile(download()); len(state().Breaks) > 0 {
 			t.Fatalf("the sandbox's own statement has breaks: %s", got)
 		}
 	}
-	wrong := s.pay("o3", "45.60")
+	wrong := s.Pay("o3", "45.60")
 	file := strings.Replace(download(), "45.60", "46.50", 1)
-	if b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox").has(t, wrong); len(state().Breaks) > 0 {
+	if b.Upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox").Has(t, wrong); len(state().Breaks) > 0 {
 		t.Error("a preview opened a break")
 	}
 	reconcile(file)
 	if files, err := s.As(apitest.Finance).StatementFiles(t.Context()); err != nil || len(files.Files) != 3 {
 		t.Errorf("stored %d originals: %v", len(files.Files), err)
 	}
-	page := b.get(Root + "/finance")
-	if got := wordsAt(t, page, "breaks"); !strings.Contains(got, wrong) || !regexp.MustCompile(`¥46.50 .*¥45.60 `).MatchString(got) {
+	page := b.Get(Root + "/finance")
+	if got := WordsAt(t, page, "breaks"); !strings.Contains(got, wrong) || !regexp.MustCompile(`¥46.50 .*¥45.60 `).MatchString(got) {
 		t.Errorf("the break shows %q", got)
 	}
-	page = b.confirmed(b.pressOn(page, "break", "resolution", "rail_corrected"))
+	page = b.Confirmed(b.PressOn(page, "break", "resolution", "rail_corrected"))
 	today := state().Today
-	page = b.confirmed(b.pressOn(page, "close", "day", today))
+	page = b.Confirmed(b.PressOn(page, "close", "day", today))
 	if got := state(); len(got.Breaks) > 0 || len(got.ClosedDays) != 1 || got.ClosedDays[0].ClosedBy != "finance/fay" || got.ClosedDays[0].Available.Amount != "929.80" {
 		t.Errorf("%+v", got)
 	}
-	if got := wordsAt(t, page, "closed-days"); !strings.Contains(got, today) {
+	if got := WordsAt(t, page, "closed-days"); !strings.Contains(got, today) {
 		t.Errorf("the closed days are %q", got)
 	}
-	for _, b.lang = range []string{"en", "zh-Hans"} {
+	for _, b.Lang = range []string{"en", "zh-Hans"} {
 		for _, format := range []string{"csv", "hledger"} {
-			b.post(Root+"/exports", "merchant", "m1", "what", "journal", "format", format).has(t, wrong, "45.60")
+			b.Post(Root+"/exports", "merchant", "m1", "what", "journal", "format", format).Has(t, wrong, "45.60")
 		}
 	}
 }
@@ -72,7 +72,7 @@ func TestOrderPage(t *testing.T) {
 		t.Skip("long: a whole journey")
 	}
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	platform := s.As(apitest.Platform)
 	for i, label := range []string{"商家直赔", "小额打款"} {
 		p := testpolicy.Plain("CNY")
@@ -80,35 +80,35 @@ func TestOrderPage(t *testing.T) {
 		if _, err := platform.PublishPolicy(t.Context(), "standard", testpolicy.JSON(p)); err != nil {
 			t.Fatal(err)
 		}
-		s.pay("o1", fmt.Sprint(i+1, ".00"))
+		s.Pay("o1", fmt.Sprint(i+1, ".00"))
 	}
 	if _, err := platform.Merchant("m1").ObserveRefund(t.Context(), "o1", types.Refund{Money: apitest.CNY("20.00"), Reference: "R-1"}); err != nil {
 		t.Fatal(err)
 	}
-	b := s.as(apitest.Platform)
-	b.pressOn(b.upload(ordersPath, "o.csv", []byte("order_no,total,refunded\no1,300.00,50.00\n")), "import")
-	b = (&formSite{site: s}).session(apitest.Owner)
-	page := b.get(Root + "/orders/o1")
-	if got := wordsAt(t, page, "payouts"); !regexp.MustCompile(`小额打款.*¥2.00.*商家直赔.*¥1.00`).MatchString(got) {
+	b := s.BrowserAs(apitest.Platform)
+	b.PressOn(b.Upload(OrdersPath, "o.csv", []byte("order_no,total,refunded\no1,300.00,50.00\n")), "import")
+	b = (&FormSite{Site: s}).Session(apitest.Owner)
+	page := b.Get(Root + "/orders/o1")
+	if got := WordsAt(t, page, "payouts"); !regexp.MustCompile(`小额打款.*¥2.00.*商家直赔.*¥1.00`).MatchString(got) {
 		t.Errorf("the payouts are %q", got)
 	}
-	if got := wordsAt(t, page, "refunds"); !regexp.MustCompile(`R-1.*¥20.00.*¥30.00`).MatchString(got) {
+	if got := WordsAt(t, page, "refunds"); !regexp.MustCompile(`R-1.*¥20.00.*¥30.00`).MatchString(got) {
 		t.Errorf("the refunds are %q", got)
 	}
-	b.get(Root+"/todo").has(t, `href="/console/orders/o1"`, "¥50.00")
+	b.Get(Root+"/todo").Has(t, `href="/console/orders/o1"`, "¥50.00")
 }
 
 func TestStatementPreviewAgreesWithImport(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.pay("o1", "12.30")
-	b := s.upToDate(apitest.Finance)
-	file := strings.Replace(b.get(Root+"/upload/statement?download=sandbox&merchant=m1").html, "12.30", "13.20", 1)
+	s := NewSite(t)
+	s.Pay("o1", "12.30")
+	b := s.UpToDate(apitest.Finance)
+	file := strings.Replace(b.Get(Root+"/upload/statement?download=sandbox&merchant=m1").HTML, "12.30", "13.20", 1)
 	file += "UNKNOWN1,paid,5.00,CNY," + file[strings.LastIndex(file, ",")+1:] // no merchant has it
 	for _, want := range [][3]string{{"0", "2", ""}, {"0", "0", "2"}} {
-		preview := b.upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox")
-		for name, page := range map[string]shown{"preview": preview, "result": b.pressOn(preview, "import")} {
-			got := [3]string{figure(t, page, "statement_upload.agreeing"), figure(t, page, "statement_upload.breaks"), figure(t, page, "statement_upload.repeated")}
+		preview := b.Upload("/upload/statement", "bill.csv", []byte(file), "rail", "sandbox")
+		for name, page := range map[string]Shown{"preview": preview, "result": b.PressOn(preview, "import")} {
+			got := [3]string{Figure(t, page, "statement_upload.agreeing"), Figure(t, page, "statement_upload.breaks"), Figure(t, page, "statement_upload.repeated")}
 			if got != want {
 				t.Errorf("the %s has %q matched, new and repeated; want %q", name, got, want)
 			}
@@ -118,22 +118,22 @@ func TestStatementPreviewAgreesWithImport(t *testing.T) {
 
 func TestUnknownStatementAsksOnlyForWhatItNeeds(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.pay("o1", "5.00")
-	b := s.upToDate(apitest.Finance)
-	page := b.upload("/upload/statement", "bank.csv", []byte("Date,Description,Amount,Balance\n2026-06-15,"+no+",-5.00,95.00\n"), "rail", "sandbox")
-	if n := strings.Count(page.html, "No column was found"); n != 1 {
+	s := NewSite(t)
+	no := s.Pay("o1", "5.00")
+	b := s.UpToDate(apitest.Finance)
+	page := b.Upload("/upload/statement", "bank.csv", []byte("Date,Description,Amount,Balance\n2026-06-15,"+no+",-5.00,95.00\n"), "rail", "sandbox")
+	if n := strings.Count(page.HTML, "No column was found"); n != 1 {
 		t.Errorf("%d columns are asked for, want only the payout's number", n)
 	}
-	if page = b.pressOn(page, "preview", "column_1", "reference"); !strings.Contains(page.html, `<details open=""><summary>`+english("upload.mapping")) {
+	if page = b.PressOn(page, "preview", "column_1", "reference"); !strings.Contains(page.HTML, `<details open=""><summary>`+English("upload.mapping")) {
 		t.Error("the mapping is collapsed, although the date has no column yet")
 	}
 }
 
 func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.addLogins("wang", "wang")
+	s := NewSite(t)
+	s.AddLogins("wang", "wang")
 	if _, err := s.As(apitest.Platform).Merchant("m2").Put(t.Context(), types.MerchantPut{
 		Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138222"},
 	}); err != nil {
@@ -142,9 +142,9 @@ func TestFinanceOfOneMerchantIsToldWhatItLacks(t *testing.T) {
 	if _, err := s.As(shopAccountant).BankReconciliation(t.Context(), "2099-12-31", "CNY"); err == nil {
 		t.Error("one of two merchants sees the accounts of both")
 	}
-	b := s.as(shopAccountant)
-	b.get(financePath("2099-12-31")).has(t, english("finance.who"), english("finance.bank.who"))
+	b := s.BrowserAs(shopAccountant)
+	b.Get(FinancePath("2099-12-31")).Has(t, English("finance.who"), English("finance.bank.who"))
 	for _, path := range []string{"/upload/statement", "/platform"} {
-		b.get(Root+path).has(t, fragment("denied.unbound"))
+		b.Get(Root+path).Has(t, Fragment("denied.unbound"))
 	}
 }

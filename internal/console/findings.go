@@ -8,31 +8,31 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-const findingsPath = "/findings"
+const FindingsPath = "/findings"
 
 // findingsHandler lists a merchant's open audit findings. An auditor raises and closes them, and
 // opens a case from one that is about a payout.
-var findingsHandler = handler{
-	of: &findingsPage, actions: []string{"raise", "finding"},
-	get: showFindings,
-	post: func(v *visit) (any, error) {
-		act := closeTask
-		if v.action() == "raise" {
+var findingsHandler = Handler{
+	Of: &FindingsPage, Actions: []string{"raise", "finding"},
+	Get: showFindings,
+	Post: func(v *Visit) (any, error) {
+		act := CloseTask
+		if v.Action() == "raise" {
 			act = raiseFinding
 		}
 		err := act(v)
 		if err != nil {
-			return orShow(v, showFindings)(nil, err)
+			return OrShow(v, showFindings)(nil, err)
 		}
-		return v.goTo(Root + findingsPath)
+		return v.GoTo(Root + FindingsPath)
 	},
 }
 
 type findingsView struct {
-	Form         *form
-	Tabs         []choice
+	Form         *Form
+	Tabs         []Choice
 	Findings     []findingRow
-	Pager        *pager
+	Pager        *Pager
 	Raise, Close bool // what the person may do
 }
 
@@ -42,18 +42,18 @@ type findingRow struct {
 	OpenCase string // address of the form for a case
 }
 
-func showFindings(v *visit) (any, error) {
-	list, err := v.merchant.Findings(v.Context())
+func showFindings(v *Visit) (any, error) {
+	list, err := v.Merchant.Findings(v.Context())
 	if err != nil {
 		return nil, err
 	}
-	view := &findingsView{Form: v.newForm(), Tabs: caseTabs(v, findingsPath), Raise: v.can("raise-finding"), Close: v.can("close-finding")}
-	list.Findings, view.Pager = pageOf(v, list.Findings)
+	view := &findingsView{Form: v.NewForm(), Tabs: CaseTabs(v, FindingsPath), Raise: v.Can("raise-finding"), Close: v.Can("close-finding")}
+	list.Findings, view.Pager = PageOf(v, list.Findings)
 	for _, f := range list.Findings {
-		row := findingRow{Finding: f, Href: Root + searchPage.path + "?q=" + url.QueryEscape(f.About)}
+		row := findingRow{Finding: f, Href: Root + SearchPage.Path + "?q=" + url.QueryEscape(f.About)}
 		if no := strings.ToUpper(f.About); domain.IsPayoutNo(no) {
 			row.Href = Root + "/records/" + no
-			if v.can("open-dispute") {
+			if v.Can("open-dispute") {
 				row.OpenCase = row.Href + "?finding=" + url.QueryEscape(f.Finding) + "#open-case"
 			}
 		}
@@ -62,11 +62,11 @@ func showFindings(v *visit) (any, error) {
 	return view, nil
 }
 
-func raiseFinding(v *visit) error {
-	f := types.FindingRaise{Finding: v.text("finding"), About: v.text("about"), Why: v.text("why")}
-	answer, err := v.merchant.RaiseFinding(v.Context(), f, v.key("raise"))
+func raiseFinding(v *Visit) error {
+	f := types.FindingRaise{Finding: v.Text("finding"), About: v.Text("about"), Why: v.Text("why")}
+	answer, err := v.Merchant.RaiseFinding(v.Context(), f, v.Key("raise"))
 	if err == nil && len(answer.Value.Events) == 0 {
-		err = v.wrongField("finding", "findings.taken")
+		err = v.WrongField("finding", "findings.taken")
 	}
 	return err
 }

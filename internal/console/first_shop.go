@@ -19,13 +19,13 @@ const (
 
 // startShop takes the steps that the ledger still lacks, so a form that failed halfway can be
 // sent again. It leads to the first payout if there are sample orders to pay.
-func startShop(v *visit, s *setupView) (any, error) {
+func startShop(v *Visit, s *setupView) (any, error) {
 	source := v.PostFormValue("payee_source")
 	switch {
 	case s.Agreement != nil && v.PostFormValue("read") == "":
-		return nil, v.wrongField("read", "service.tick")
+		return nil, v.WrongField("read", "service.tick")
 	case s.AskPolicy && !slices.Contains(domain.PayeeSources(), source):
-		return nil, v.wrongField("payee_source", "problem.wrong.value")
+		return nil, v.WrongField("payee_source", "problem.wrong.value")
 	}
 	var err error
 	if !s.AskPolicy {
@@ -34,37 +34,37 @@ func startShop(v *visit, s *setupView) (any, error) {
 	if s.AskShop {
 		err = registerShop(v, s.policy, source)
 	} else if s.AskPolicy {
-		_, err = v.merchant.Change(v.Context(), types.MerchantPatch{PayeeSource: source}, v.key("policy"))
+		_, err = v.Merchant.Change(v.Context(), types.MerchantPatch{PayeeSource: source}, v.Key("policy"))
 	}
 	if err != nil {
 		return nil, err
 	}
 	if s.Agreement != nil {
-		owner, err := asOwner(v, v.merchant.ID())
+		owner, err := asOwner(v, v.Merchant.ID())
 		if err == nil {
-			_, err = owner.AcceptAgreement(v.Context(), openingTyped(v), v.key("agreement"))
+			_, err = owner.AcceptAgreement(v.Context(), OpeningTyped(v), v.Key("agreement"))
 		}
 		if err != nil {
 			return nil, err
 		}
 	}
 	if !s.Samples || v.PostFormValue("samples") == "" {
-		return v.goTo(setupPath)
+		return v.GoTo(setupPath)
 	}
 	if err := addSamples(v); err != nil {
 		return nil, err
 	}
-	if s.Agreement == nil && !v.open(&payPage) {
-		return v.goTo(setupPath)
+	if s.Agreement == nil && !v.Open(&PayPage) {
+		return v.GoTo(setupPath)
 	}
-	return v.goOn(Root + payPage.path + "?order=" + sampleOrder(0))
+	return v.GoOn(Root + PayPage.Path + "?order=" + sampleOrder(0))
 }
 
 // registerShop registers the first merchant, under a published policy if there is one.
-func registerShop(v *visit, published *types.PolicyVersion, payeeSource string) error {
-	profile := types.MerchantProfile{Name: v.text("name"), Zone: v.text("zone"), Currency: strings.ToUpper(v.text("currency"))}
+func registerShop(v *Visit, published *types.PolicyVersion, payeeSource string) error {
+	profile := types.MerchantProfile{Name: v.Text("name"), Zone: v.Text("zone"), Currency: strings.ToUpper(v.Text("currency"))}
 	if published != nil {
-		p, err := policyIn(published)
+		p, err := PolicyIn(published)
 		if err != nil {
 			return err
 		}
@@ -72,16 +72,16 @@ func registerShop(v *visit, published *types.PolicyVersion, payeeSource string) 
 		profile.WalletOpen = p.WalletRequired
 	}
 	if _, known := domain.Currency(profile.Currency).Scale(); !known {
-		return v.wrongField("currency", "limits.currency.wrong")
+		return v.WrongField("currency", "limits.currency.wrong")
 	}
-	shop := v.api.Merchant(firstShop)
-	put := types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: firstOwner, Phone: v.text("phone")}, PayeeSource: payeeSource}
-	if _, err := shop.Put(v.Context(), put, v.key("shop")); err != nil {
+	shop := v.API.Merchant(firstShop)
+	put := types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: firstOwner, Phone: v.Text("phone")}, PayeeSource: payeeSource}
+	if _, err := shop.Put(v.Context(), put, v.Key("shop")); err != nil {
 		return err
 	}
 	about, err := shop.Get(v.Context())
 	if err == nil {
-		v.turnTo(about)
+		v.TurnTo(about)
 	}
 	return err
 }
@@ -95,30 +95,30 @@ func sampleOrder(i int) string { return fmt.Sprint(orderno.SamplePrefix, 1+i) }
 
 // addSamples stores made-up orders and tops up the wallet. The orders have an account only if the
 // shop's real ones will.
-func addSamples(v *visit) error {
-	p, err := v.nextPolicy()
+func addSamples(v *Visit) error {
+	p, err := v.NextPolicy()
 	if err != nil {
 		return err
 	}
-	currency := v.about.Profile.Currency
+	currency := v.About.Profile.Currency
 	scaled := func(yuan int64) types.Money {
 		return types.Money{Amount: fmt.Sprint(yuan * domain.DefaultFactor(domain.Currency(currency))), Currency: currency}
 	}
 	var orders []types.OrderPut
 	for i, total := range sampleTotals {
-		placed := v.c.now().Add(-time.Duration(i+1) * 24 * time.Hour)
+		placed := v.Console.Now().Add(-time.Duration(i+1) * 24 * time.Hour)
 		facts := types.OrderFacts{
 			State: domain.OrderCompleted, Customer: fmt.Sprint("sample-buyer-", i+1), Total: scaled(total), PlacedAt: &placed, CompletedAt: &placed,
 		}
 		if p.PayeeSource == domain.PayeeSourceOrder {
-			facts.Payee = fmt.Sprintf("alipay:buyer%d@example.com, %s", i+1, v.say("setup.samples.holder"))
+			facts.Payee = fmt.Sprintf("alipay:buyer%d@example.com, %s", i+1, v.Say("setup.samples.holder"))
 		}
 		orders = append(orders, types.OrderPut{OrderNo: sampleOrder(i), OrderFacts: facts})
 	}
 	// The top-up comes last: it ends the offer of samples.
-	if _, err := v.merchant.PutOrders(v.Context(), orders); err != nil {
+	if _, err := v.Merchant.PutOrders(v.Context(), orders); err != nil {
 		return err
 	}
-	_, err = v.merchant.Credit(v.Context(), types.Movement{Money: scaled(sampleFunds), Reference: "sample-funds"}, v.key("funds"))
+	_, err = v.Merchant.Credit(v.Context(), types.Movement{Money: scaled(sampleFunds), Reference: "sample-funds"}, v.Key("funds"))
 	return err
 }

@@ -13,27 +13,29 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// document is a response as a browser reads it.
-type document struct {
-	shown
-	root  *html.Node
-	forms []*htmlForm // those that are posted
+// Document is a response as a browser reads it.
+type Document struct {
+	Shown
+	Root  *html.Node
+	Forms []*HtmlForm // those that are posted
 }
 
-// htmlForm is a form with its controls in document order, including those outside of it.
-type htmlForm struct {
-	node    *html.Node
-	source  string // file and line of its template
-	to      string
-	fields  []*html.Node
-	buttons []*html.Node
+// HtmlForm is a form with its controls in document order, including those outside of it.
+type HtmlForm struct {
+	Node    *html.Node
+	Source  string // file and line of its template
+	To      string
+	Fields  []*html.Node
+	Buttons []*html.Node
 }
 
-func hasAttribute(n *html.Node, name string) bool {
+// HasAttribute reports whether an element has it, with any value.
+func HasAttribute(n *html.Node, name string) bool {
 	return slices.ContainsFunc(n.Attr, func(a html.Attribute) bool { return a.Key == name })
 }
 
-func textOf(n *html.Node) string {
+// TextOf is the text within an element.
+func TextOf(n *html.Node) string {
 	var b strings.Builder
 	for d := range n.Descendants() {
 		if d.Type == html.TextNode {
@@ -43,81 +45,85 @@ func textOf(n *html.Node) string {
 	return b.String()
 }
 
-func readDocument(t testing.TB, page shown) *document {
+// ReadDocument parses a page and its forms.
+func ReadDocument(t testing.TB, page Shown) *Document {
 	t.Helper()
-	root, err := html.Parse(strings.NewReader(page.html))
+	root, err := html.Parse(strings.NewReader(page.HTML))
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := &document{shown: page, root: root}
+	d := &Document{Shown: page, Root: root}
 	for n := range root.Descendants() {
-		if n.DataAtom != atom.Form || !strings.EqualFold(attribute(n, "method"), "post") {
+		if n.DataAtom != atom.Form || !strings.EqualFold(Attribute(n, "method"), "post") {
 			continue
 		}
-		f := &htmlForm{node: n, source: attribute(n, "data-source"), to: page.at}
-		if to := attribute(n, "action"); to != "" {
-			f.to = to
+		f := &HtmlForm{Node: n, Source: Attribute(n, "data-source"), To: page.At}
+		if to := Attribute(n, "action"); to != "" {
+			f.To = to
 		}
 		for c := range root.Descendants() {
 			ancestors := slices.Collect(c.Ancestors())
-			owned := slices.Contains(ancestors, n) || hasAttribute(c, "form") && attribute(c, "form") == attribute(n, "id")
+			owned := slices.Contains(ancestors, n) || HasAttribute(c, "form") && Attribute(c, "form") == Attribute(n, "id")
 			switch {
-			case !owned || slices.ContainsFunc(append(ancestors, c), func(n *html.Node) bool { return hasAttribute(n, "disabled") }):
-			case c.DataAtom == atom.Button, attribute(c, "type") == "submit":
-				f.buttons = append(f.buttons, c)
-			case c.DataAtom == atom.Input && attribute(c, "type") != "file", c.DataAtom == atom.Select, c.DataAtom == atom.Textarea:
-				f.fields = append(f.fields, c)
+			case !owned || slices.ContainsFunc(append(ancestors, c), func(n *html.Node) bool { return HasAttribute(n, "disabled") }):
+			case c.DataAtom == atom.Button, Attribute(c, "type") == "submit":
+				f.Buttons = append(f.Buttons, c)
+			case c.DataAtom == atom.Input && Attribute(c, "type") != "file", c.DataAtom == atom.Select, c.DataAtom == atom.Textarea:
+				f.Fields = append(f.Fields, c)
 			}
 		}
-		d.forms = append(d.forms, f)
+		d.Forms = append(d.Forms, f)
 	}
 	return d
 }
 
-// find is the first element with an attribute of that value; nil if there is none.
-func (d *document) find(name, value string) *html.Node {
-	for n := range d.root.Descendants() {
-		if attribute(n, name) == value {
+// Find is the first element with an attribute of that value; nil if there is none.
+func (d *Document) Find(name, value string) *html.Node {
+	for n := range d.Root.Descendants() {
+		if Attribute(n, name) == value {
 			return n
 		}
 	}
 	return nil
 }
 
-// confirmation is the form of the confirmation page; nil on any other page.
-func (d *document) confirmation() *htmlForm {
-	i := slices.IndexFunc(d.forms, func(f *htmlForm) bool {
-		return len(f.buttons) > 0 && attribute(f.buttons[0], "name") == confirmField
+// Confirmation is the form of the confirmation page; nil on any other page.
+func (d *Document) Confirmation() *HtmlForm {
+	i := slices.IndexFunc(d.Forms, func(f *HtmlForm) bool {
+		return len(f.Buttons) > 0 && Attribute(f.Buttons[0], "name") == ConfirmField
 	})
 	if i < 0 {
 		return nil
 	}
-	return d.forms[i]
+	return d.Forms[i]
 }
 
-func isHidden(n *html.Node) bool { return attribute(n, "type") == "hidden" }
+// IsHidden reports whether a control is a hidden field.
+func IsHidden(n *html.Node) bool { return Attribute(n, "type") == "hidden" }
 
-func isTick(n *html.Node) bool {
-	return attribute(n, "type") == "checkbox" || attribute(n, "type") == "radio"
+// IsTick reports whether a control is a checkbox or a radio button.
+func IsTick(n *html.Node) bool {
+	return Attribute(n, "type") == "checkbox" || Attribute(n, "type") == "radio"
 }
 
-func isSecret(n *html.Node) bool {
-	return attribute(n, "type") == "password" || attribute(n, "autocomplete") == "one-time-code"
+// IsSecret reports whether a control takes a password or a code.
+func IsSecret(n *html.Node) bool {
+	return Attribute(n, "type") == "password" || Attribute(n, "autocomplete") == "one-time-code"
 }
 
 // submitsOnEnter reports whether Enter in this field presses the form's first button.
-func submitsOnEnter(n *html.Node) bool { return !isHidden(n) && n.DataAtom != atom.Textarea }
+func submitsOnEnter(n *html.Node) bool { return !IsHidden(n) && n.DataAtom != atom.Textarea }
 
 func options(n *html.Node) (values []string, selected string) {
 	for o := range n.Descendants() {
 		if o.DataAtom != atom.Option {
 			continue
 		}
-		value := attribute(o, "value")
-		if !hasAttribute(o, "value") {
-			value = textOf(o)
+		value := Attribute(o, "value")
+		if !HasAttribute(o, "value") {
+			value = TextOf(o)
 		}
-		if len(values) == 0 || hasAttribute(o, "selected") {
+		if len(values) == 0 || HasAttribute(o, "selected") {
 			selected = value
 		}
 		values = append(values, value)
@@ -125,27 +131,27 @@ func options(n *html.Node) (values []string, selected string) {
 	return values, selected
 }
 
-// values are what the untouched form would send, from the fields that pass the filter.
-func (f *htmlForm) values(filter func(*html.Node) bool) url.Values {
+// Values are what the untouched form would send, from the fields that pass the filter.
+func (f *HtmlForm) Values(filter func(*html.Node) bool) url.Values {
 	all := url.Values{}
-	for _, n := range f.fields {
-		value := attribute(n, "value")
+	for _, n := range f.Fields {
+		value := Attribute(n, "value")
 		switch {
-		case !filter(n), isTick(n) && !hasAttribute(n, "checked"):
+		case !filter(n), IsTick(n) && !HasAttribute(n, "checked"):
 			continue
 		case n.DataAtom == atom.Textarea:
-			value = textOf(n)
+			value = TextOf(n)
 		case n.DataAtom == atom.Select:
 			_, value = options(n)
 		}
-		all.Add(attribute(n, "name"), value)
+		all.Add(Attribute(n, "name"), value)
 	}
 	return all
 }
 
 // visible are the values that a person sees in the form, without secrets.
-func visible(f *htmlForm) url.Values {
-	return f.values(func(n *html.Node) bool { return !isHidden(n) && !isSecret(n) })
+func visible(f *HtmlForm) url.Values {
+	return f.Values(func(n *html.Node) bool { return !IsHidden(n) && !IsSecret(n) })
 }
 
 // validInput is for fields that do not accept arbitrary text.
@@ -155,29 +161,29 @@ var validInput = map[string]string{
 	"payee": "", "payee_name": "", "placed": "2026-01-02", "recovered": "", "paid_back": "0.50", "table": "order_no\tamount\treason\no1\t7.77\tshipping\no2\t6.66\tquality\n",
 }
 
-const typedSecret = "424242"
+const TypedSecret = "424242" // What tests type into such a control.
 
-// filled is the form after a person has changed every field.
-func (f *htmlForm) filled() url.Values {
-	all := f.values(isHidden)
-	if all.Get(formField) == "file" { // a table that is valid as orders and as a statement
-		all.Set("content", carry([]byte("order_no,total,reference,outcome,amount,settled_at\no9,9.00,X-1,paid,1.00,2026-03-02\n")))
+// Filled is the form after a person has changed every field.
+func (f *HtmlForm) Filled() url.Values {
+	all := f.Values(IsHidden)
+	if all.Get(FormField) == "file" { // a table that is valid as orders and as a statement
+		all.Set("content", Carry([]byte("order_no,total,reference,outcome,amount,settled_at\no9,9.00,X-1,paid,1.00,2026-03-02\n")))
 	}
-	if all.Get(formField) == "file" && strings.Contains(f.to, "/paid-elsewhere") { // which would wait for answers about those columns
-		all.Set("content", carry([]byte("order_no,amount\no9,1.00\n")))
+	if all.Get(FormField) == "file" && strings.Contains(f.To, "/paid-elsewhere") { // which would wait for answers about those columns
+		all.Set("content", Carry([]byte("order_no,amount\no9,1.00\n")))
 	}
-	for _, n := range f.fields {
-		name := attribute(n, "name")
+	for _, n := range f.Fields {
+		name := Attribute(n, "name")
 		valid, special := validInput[name]
 		switch {
-		case isHidden(n):
-		case isSecret(n):
-			all.Set(name, typedSecret)
-		case attribute(n, "type") == "radio":
-			all.Set(name, attribute(n, "value"))
-		case isTick(n):
-			if !hasAttribute(n, "checked") {
-				all.Add(name, attribute(n, "value"))
+		case IsHidden(n):
+		case IsSecret(n):
+			all.Set(name, TypedSecret)
+		case Attribute(n, "type") == "radio":
+			all.Set(name, Attribute(n, "value"))
+		case IsTick(n):
+			if !HasAttribute(n, "checked") {
+				all.Add(name, Attribute(n, "value"))
 			}
 		case special:
 			all.Set(name, valid)
@@ -185,12 +191,12 @@ func (f *htmlForm) filled() url.Values {
 			values, _ := options(n)
 			all.Set(name, values[len(values)-1])
 		case n.DataAtom == atom.Textarea:
-			all.Set(name, strings.NewReplacer(`"200.00"`, `"150.00"`, `name: ""`, "name: other").Replace(textOf(n))+"# </textarea> & 备注\n")
-		case attribute(n, "type") == "tel":
+			all.Set(name, strings.NewReplacer(`"200.00"`, `"150.00"`, `name: ""`, "name: other").Replace(TextOf(n))+"# </textarea> & 备注\n")
+		case Attribute(n, "type") == "tel":
 			all.Set(name, "13900139555")
-		case attribute(n, "inputmode") == "decimal":
+		case Attribute(n, "inputmode") == "decimal":
 			all.Set(name, "7.77")
-		case attribute(n, "inputmode") == "numeric":
+		case Attribute(n, "inputmode") == "numeric":
 			all.Set(name, "7")
 		default:
 			all.Set(name, `"<备注>&`+name)
@@ -199,8 +205,8 @@ func (f *htmlForm) filled() url.Values {
 	return all
 }
 
-// with is a copy of values in which the given names have other values.
-func with(values url.Values, pairs ...string) url.Values {
+// With is a copy of values in which the given names have other values.
+func With(values url.Values, pairs ...string) url.Values {
 	all := url.Values{}
 	for name, list := range values {
 		all[name] = list
@@ -213,48 +219,49 @@ func with(values url.Values, pairs ...string) url.Values {
 	return all
 }
 
-// pressing adds what a button sends.
-func pressing(values url.Values, button *html.Node) url.Values {
-	return with(values, attribute(button, "name"), attribute(button, "value"))
+// Pressing adds what a button sends.
+func Pressing(values url.Values, button *html.Node) url.Values {
+	return With(values, Attribute(button, "name"), Attribute(button, "value"))
 }
 
-func (b *browser) submit(f *htmlForm, values url.Values) *document {
-	b.s.t.Helper()
+// Submit sends a form with these values.
+func (b *Browser) Submit(f *HtmlForm, values url.Values) *Document {
+	b.S.T.Helper()
 	var pairs []string
 	for name, list := range values {
 		for _, value := range list {
 			pairs = append(pairs, name, strings.ReplaceAll(value, "\n", "\r\n"))
 		}
 	}
-	if attribute(f.node, "enctype") == "multipart/form-data" {
-		return readDocument(b.s.t, b.postMultipart(f.to, pairs...))
+	if Attribute(f.Node, "enctype") == "multipart/form-data" {
+		return ReadDocument(b.S.T, b.postMultipart(f.To, pairs...))
 	}
-	return readDocument(b.s.t, b.post(f.to, pairs...))
+	return ReadDocument(b.S.T, b.Post(f.To, pairs...))
 }
 
-func (b *browser) postMultipart(path string, pairs ...string) shown {
-	b.s.t.Helper()
+func (b *Browser) postMultipart(path string, pairs ...string) Shown {
+	b.S.T.Helper()
 	var body bytes.Buffer
 	parts := multipart.NewWriter(&body)
 	for i := 0; i < len(pairs); i += 2 {
 		_ = parts.WriteField(pairs[i], pairs[i+1]) // a buffer never fails
 	}
 	_ = parts.Close()
-	r, err := http.NewRequestWithContext(b.s.t.Context(), http.MethodPost, b.s.URL+path, &body)
+	r, err := http.NewRequestWithContext(b.S.T.Context(), http.MethodPost, b.S.URL+path, &body)
 	if err != nil {
-		b.s.t.Fatal(err)
+		b.S.T.Fatal(err)
 	}
 	r.Header.Set("Content-Type", parts.FormDataContentType())
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
 	return b.do(r)
 }
 
-// confirmed presses the first button of a confirmation page.
-func (b *browser) confirmed(page shown) shown {
-	b.s.t.Helper()
-	f := readDocument(b.s.t, page).confirmation()
+// Confirmed presses the first button of a confirmation page.
+func (b *Browser) Confirmed(page Shown) Shown {
+	b.S.T.Helper()
+	f := ReadDocument(b.S.T, page).Confirmation()
 	if f == nil {
-		b.s.t.Fatalf("%s does not ask for confirmation: %s", page.at, page.html)
+		b.S.T.Fatalf("%s does not ask for confirmation: %s", page.At, page.HTML)
 	}
-	return b.submit(f, pressing(f.filled(), f.buttons[0])).shown
+	return b.Submit(f, Pressing(f.Filled(), f.Buttons[0])).Shown
 }

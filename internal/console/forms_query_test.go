@@ -41,27 +41,27 @@ var unlistedFields = url.Values{
 // checkQuery submits a form to addresses whose query names each of its fields, once filled in and once
 // with everything optional left empty. The command must be the one that a bare address gives.
 func (c formCheck) checkQuery(name string, filled url.Values) {
-	query, emptied := with(unlistedFields), with(filled)
-	for _, n := range c.form.fields {
-		field := attribute(n, "name")
+	query, emptied := With(unlistedFields), With(filled)
+	for _, n := range c.form.Fields {
+		field := Attribute(n, "name")
 		switch {
 		case field == "merchant" && filled.Get(field) == "": // the form is about no merchant, or it would name one
-		case attribute(n, "inputmode") != "":
+		case Attribute(n, "inputmode") != "":
 			query.Set(field, "3")
-		case attribute(n, "type") == "radio" && attribute(n, "value") == filled.Get(field):
-		case isTick(n):
-			query.Set(field, attribute(n, "value"))
+		case Attribute(n, "type") == "radio" && Attribute(n, "value") == filled.Get(field):
+		case IsTick(n):
+			query.Set(field, Attribute(n, "value"))
 		default:
 			query.Set(field, "other")
 		}
-		if !isHidden(n) && !hasAttribute(n, "required") {
+		if !IsHidden(n) && !HasAttribute(n, "required") {
 			emptied.Del(field)
 		}
 	}
-	path, _, _ := strings.Cut(c.form.to, "?")
+	path, _, _ := strings.Cut(c.form.To, "?")
 	for _, values := range []url.Values{filled, emptied} {
 		want := c.commandAt(path, values)
-		for _, address := range slices.Compact([]string{path, c.form.to, path + "?" + query.Encode()})[1:] {
+		for _, address := range slices.Compact([]string{path, c.form.To, path + "?" + query.Encode()})[1:] {
 			if diff := cmp.Diff(want, c.commandAt(address, values)); diff != "" {
 				c.errorf("the address %s changes the command of %q (-want +got):\n%s", address, name, diff)
 			}
@@ -72,30 +72,30 @@ func (c formCheck) checkQuery(name string, filled url.Values) {
 // commandAt submits the form to an address, confirms if asked, and returns the command; "" for none.
 func (c formCheck) commandAt(address string, values url.Values) string {
 	f := *c.form
-	f.to = address
+	f.To = address
 	result, acted := c.send(&f, values)
-	if confirmation := result.confirmation(); confirmation != nil && !acted {
-		_, acted = c.send(confirmation, pressing(confirmation.filled(), confirmation.buttons[0]))
+	if confirmation := result.Confirmation(); confirmation != nil && !acted {
+		_, acted = c.send(confirmation, Pressing(confirmation.Filled(), confirmation.Buttons[0]))
 	}
 	if !acted {
 		return ""
 	}
-	return *c.s.last.Load()
+	return *c.s.Last.Load()
 }
 
 // TestForms checks every form like this, but is too heavy for CI.
 func TestPayRequestsWhatWasTypedOverItsLink(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, ledgerState{setUp: func(s *formSite) { s.must(nil, s.Shop(t.Context())) }})
-	s.refusal.Store(nil)
-	b := s.session(apitest.Agent)
-	page := readDocument(t, b.get("/console/pay?order=o1&amount=30&reason=shipping&internal_note=from+the+link"))
-	f := page.forms[slices.IndexFunc(page.forms, func(f *htmlForm) bool { return slices.Contains(f.actions(), "ask") })]
+	s := NewFormSite(t, LedgerState{SetUp: func(s *FormSite) { s.Must(nil, s.Shop(t.Context())) }})
+	s.Refusal.Store(nil)
+	b := s.Session(apitest.Agent)
+	page := ReadDocument(t, b.Get("/console/pay?order=o1&amount=30&reason=shipping&internal_note=from+the+link"))
+	f := page.Forms[slices.IndexFunc(page.Forms, func(f *HtmlForm) bool { return slices.Contains(f.Actions(), "ask") })]
 	if got := visible(f).Get("amount"); got != "30" {
 		t.Fatalf("the link fills in the amount %q, want 30", got)
 	}
-	b.submit(f, with(f.values(isHidden), "amount", "8", "reason", "quality", "internal_note", "", "do", "ask"))
-	found, err := s.owner().PayoutsPage(t.Context(), client.PayoutFilter{OrderNo: "o1"}, client.Page{})
+	b.Submit(f, With(f.Values(IsHidden), "amount", "8", "reason", "quality", "internal_note", "", "do", "ask"))
+	found, err := s.Owner().PayoutsPage(t.Context(), client.PayoutFilter{OrderNo: "o1"}, client.Page{})
 	if err != nil || len(found.Payouts) != 1 {
 		t.Fatalf("payouts %+v, %v; want one", found.Payouts, err)
 	}

@@ -96,13 +96,13 @@ func TestForms(t *testing.T) {
 	reached, confirmed := map[string]bool{}, map[string]trail{}
 	var console *Console
 	for _, state := range ledgerStates {
-		t.Run(state.name, func(t *testing.T) {
-			s := newFormSite(t, state)
-			console = s.consoles[0]
-			for _, as := range append([]client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor, ""}, s.sessions...) {
+		t.Run(state.Name, func(t *testing.T) {
+			s := NewFormSite(t, state)
+			console = s.Consoles[0]
+			for _, as := range append([]client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor, ""}, s.Sessions...) {
 				c := &crawler{t: t, s: s, state: state, as: as, reached: reached, confirmed: confirmed, checked: map[string]bool{}}
 				c.crawl()
-				if result := s.results[as]; result != nil {
+				if result := s.Results[as]; result != nil {
 					c.checkPage(result, trail{state: state, as: as})
 				}
 			}
@@ -114,13 +114,13 @@ func TestForms(t *testing.T) {
 		}
 		t.Run("twice "+button, way.confirmTwice)
 	}
-	_, want := markedTemplates(t)
-	for _, route := range console.posts {
+	_, want := MarkedTemplates(t)
+	for _, route := range console.Posts {
 		want = append(want, route)
 	}
-	for _, p := range allPages() {
-		for _, action := range p.actions {
-			want = append(want, p.path+" "+action)
+	for _, p := range AllPages() {
+		for _, action := range p.Actions {
+			want = append(want, p.Path+" "+action)
 		}
 	}
 	for _, name := range slices.Concat(want, unconfirmed, withoutAmount, previews) {
@@ -134,8 +134,8 @@ func TestForms(t *testing.T) {
 // command, so the state stays as it is.
 type crawler struct {
 	t     *testing.T
-	s     *formSite
-	state ledgerState
+	s     *FormSite
+	state LedgerState
 	as    client.Token
 
 	checked   map[string]bool  // forms, by source and controls
@@ -144,13 +144,13 @@ type crawler struct {
 }
 
 func (c *crawler) crawl() {
-	queue := append([]string{"/console/login", "/console/settings", "/console/pay?order=o1", financePath(bankDay)}, c.s.batches...)
+	queue := append([]string{"/console/login", "/console/settings", "/console/pay?order=o1", FinancePath(bankDay)}, c.s.Batches...)
 	seen := map[string]bool{}
 	for i := 0; i < len(queue); i++ {
-		page := readDocument(c.t, c.s.session(c.as).get(queue[i]))
-		c.checkPage(page, trail{state: c.state, payouts: c.s.payouts, sessions: c.s.sessions, as: c.as, address: queue[i]})
-		for n := range page.root.Descendants() {
-			link, err := url.Parse(attribute(n, "href"))
+		page := ReadDocument(c.t, c.s.Session(c.as).Get(queue[i]))
+		c.checkPage(page, trail{state: c.state, payouts: c.s.Payouts, sessions: c.s.Sessions, as: c.as, address: queue[i]})
+		for n := range page.Root.Descendants() {
+			link, err := url.Parse(Attribute(n, "href"))
 			if n.DataAtom != atom.A || err != nil || !strings.HasPrefix(link.Path, Root+"/") {
 				continue
 			}
@@ -165,29 +165,29 @@ func (c *crawler) crawl() {
 	}
 }
 
-func (c *crawler) checkPage(page *document, way trail) {
-	for i, f := range page.forms {
-		_, pattern := c.s.consoles[0].mux.Handler(httptest.NewRequest(http.MethodPost, f.to, nil))
+func (c *crawler) checkPage(page *Document, way trail) {
+	for i, f := range page.Forms {
+		_, pattern := c.s.Consoles[0].Mux.Handler(httptest.NewRequest(http.MethodPost, f.To, nil))
 		route := strings.TrimPrefix(pattern, "POST "+Root)
-		shape := f.source + route + fmt.Sprint(len(f.fields), f.actions())
-		if c.checked[shape] || f == page.confirmation() { // checkConfirmation has the latter
+		shape := f.Source + route + fmt.Sprint(len(f.Fields), f.Actions())
+		if c.checked[shape] || f == page.Confirmation() { // checkConfirmation has the latter
 			continue
 		}
-		c.checked[shape], c.reached[f.source], c.reached[route] = true, true, true
+		c.checked[shape], c.reached[f.Source], c.reached[route] = true, true, true
 		form := formCheck{c, page, f, i, route}
 		form.checkDefaults()
 		form.checkZero()
-		for j, button := range f.buttons {
+		for j, button := range f.Buttons {
 			form.checkButton(button, way.then(i, j))
 		}
 	}
 }
 
-// actions are the values of the buttons that name one.
-func (f *htmlForm) actions() (values []string) {
-	for _, b := range f.buttons {
-		if hasAttribute(b, "name") {
-			values = append(values, attribute(b, "value"))
+// Actions are the values of the buttons that name one.
+func (f *HtmlForm) Actions() (values []string) {
+	for _, b := range f.Buttons {
+		if HasAttribute(b, "name") {
+			values = append(values, Attribute(b, "value"))
 		}
 	}
 	return values
@@ -196,42 +196,42 @@ func (f *htmlForm) actions() (values []string) {
 // formCheck is one form under test.
 type formCheck struct {
 	*crawler
-	page  *document
-	form  *htmlForm
+	page  *Document
+	form  *HtmlForm
 	index int
 	route string
 }
 
 func (c formCheck) errorf(format string, args ...any) {
 	c.t.Helper()
-	c.t.Errorf("%s at %s as %q: %s", c.form.source, c.route, c.as, fmt.Sprintf(format, args...))
+	c.t.Errorf("%s at %s as %q: %s", c.form.Source, c.route, c.as, fmt.Sprintf(format, args...))
 }
 
 // send submits a form and reports whether the console sent a command for it.
-func (c formCheck) send(f *htmlForm, values url.Values) (result *document, acted bool) {
-	before := c.s.commands.Load()
-	result = c.s.session(c.as).submit(f, values)
-	if result.status >= http.StatusInternalServerError {
-		c.errorf("%v: status %d", values, result.status)
+func (c formCheck) send(f *HtmlForm, values url.Values) (result *Document, acted bool) {
+	before := c.s.Commands.Load()
+	result = c.s.Session(c.as).Submit(f, values)
+	if result.Status >= http.StatusInternalServerError {
+		c.errorf("%v: status %d", values, result.Status)
 	}
-	return result, c.s.commands.Load() > before
+	return result, c.s.Commands.Load() > before
 }
 
 // checkDefaults presses Enter, and submits the form without an action and with an unknown one.
 func (c formCheck) checkDefaults() {
-	f, values := c.form, c.form.filled()
-	actions := slices.DeleteFunc(f.actions(), func(a string) bool { return slices.Contains(previews, c.route+" "+a) })
+	f, values := c.form, c.form.Filled()
+	actions := slices.DeleteFunc(f.Actions(), func(a string) bool { return slices.Contains(previews, c.route+" "+a) })
 	if len(actions) == 0 {
 		return
 	}
-	name := attribute(f.buttons[len(f.buttons)-1], "name")
-	tries := map[string]url.Values{"no action": values, "an unknown action": with(values, name, "unknown")}
-	if len(actions) > 1 && slices.ContainsFunc(f.fields, submitsOnEnter) {
-		tries["Enter"] = pressing(values, f.buttons[0])
+	name := Attribute(f.Buttons[len(f.Buttons)-1], "name")
+	tries := map[string]url.Values{"no action": values, "an unknown action": With(values, name, "unknown")}
+	if len(actions) > 1 && slices.ContainsFunc(f.Fields, submitsOnEnter) {
+		tries["Enter"] = Pressing(values, f.Buttons[0])
 	}
 	for what, sent := range tries {
 		result, acted := c.send(f, sent)
-		if acted || result.confirmation() != nil {
+		if acted || result.Confirmation() != nil {
 			c.errorf("%s chooses one of %v", what, actions)
 			continue
 		}
@@ -241,22 +241,22 @@ func (c formCheck) checkDefaults() {
 
 // checkZero types 0 into each numeric field. It must be rejected before it reaches the API.
 func (c formCheck) checkZero() {
-	for _, field := range c.form.fields {
-		name := attribute(field, "name")
-		if !hasAttribute(field, "inputmode") && attribute(field, "type") != "number" || isSecret(field) || slices.Contains(zeroIsStrictest, name) {
+	for _, field := range c.form.Fields {
+		name := Attribute(field, "name")
+		if !HasAttribute(field, "inputmode") && Attribute(field, "type") != "number" || IsSecret(field) || slices.Contains(zeroIsStrictest, name) {
 			continue
 		}
-		values := c.form.filled()
-		for _, n := range c.form.fields { // a field may count only with its box ticked
-			if attribute(n, "type") == "checkbox" {
-				values.Set(attribute(n, "name"), attribute(n, "value"))
+		values := c.form.Filled()
+		for _, n := range c.form.Fields { // a field may count only with its box ticked
+			if Attribute(n, "type") == "checkbox" {
+				values.Set(Attribute(n, "name"), Attribute(n, "value"))
 			}
 		}
-		button := c.form.buttons[slices.IndexFunc(c.form.buttons, func(b *html.Node) bool { return hasAttribute(b, "name") })]
+		button := c.form.Buttons[slices.IndexFunc(c.form.Buttons, func(b *html.Node) bool { return HasAttribute(b, "name") })]
 		for _, zero := range []string{"0", "00", "0.00", "０", "-0"} {
-			values := with(values, name, zero)
-			result, acted := c.send(c.form, pressing(values, button))
-			if acted || result.status != http.StatusUnprocessableEntity {
+			values := With(values, name, zero)
+			result, acted := c.send(c.form, Pressing(values, button))
+			if acted || result.Status != http.StatusUnprocessableEntity {
 				c.errorf("%s accepts %q", name, zero)
 				continue
 			}
@@ -266,15 +266,15 @@ func (c formCheck) checkZero() {
 }
 
 func (c formCheck) checkButton(button *html.Node, way trail) {
-	name, values := c.route+" "+attribute(button, "value"), c.form.filled()
+	name, values := c.route+" "+Attribute(button, "value"), c.form.Filled()
 	c.reached[name] = true
-	if hasAttribute(button, "autofocus") {
+	if HasAttribute(button, "autofocus") {
 		c.errorf("%q has the focus, so a repeated Enter presses it", name)
 	}
-	c.checkQuery(name, pressing(values, button))
-	result, acted := c.send(c.form, pressing(values, button))
+	c.checkQuery(name, Pressing(values, button))
+	result, acted := c.send(c.form, Pressing(values, button))
 	switch {
-	case result.confirmation() != nil && !acted:
+	case result.Confirmation() != nil && !acted:
 		if _, known := c.confirmed[name]; !known {
 			c.confirmed[name] = way
 		}
@@ -283,39 +283,39 @@ func (c formCheck) checkButton(button *html.Node, way trail) {
 	case acted && !slices.Contains(unconfirmed, name):
 		c.errorf("%q acts without confirmation", name)
 	}
-	if acted || result.status >= http.StatusBadRequest {
+	if acted || result.Status >= http.StatusBadRequest {
 		c.checkKept(name, result, values)
 	}
-	if result.at == c.form.to && (result.status == http.StatusOK || result.status == http.StatusForbidden) { // a preview or the second factor may offer further buttons
+	if result.At == c.form.To && (result.Status == http.StatusOK || result.Status == http.StatusForbidden) { // a preview or the second factor may offer further buttons
 		c.checkPage(result, way)
 	}
 }
 
 var statedAmount = regexp.MustCompile(`¥[0-9,]+\.[0-9]{2}`)
 
-func (c formCheck) checkConfirmation(name string, page *document, entered url.Values) {
-	f := page.confirmation()
-	c.reached[f.source] = true
-	effect := textOf(page.find("id", "effect"))
+func (c formCheck) checkConfirmation(name string, page *Document, entered url.Values) {
+	f := page.Confirmation()
+	c.reached[f.Source] = true
+	effect := TextOf(page.Find("id", "effect"))
 	if !strings.HasSuffix(effect, ".") || strings.Contains(effect, "–") || !statedAmount.MatchString(effect) && !slices.Contains(withoutAmount, name) {
 		c.errorf("the confirmation of %q does not state amount and effect: %q", name, effect)
 	}
 	if typed := entered.Get("amount"); typed != "" && name != "/wallet clear" && !strings.Contains(effect, typed) {
 		c.errorf("the confirmation of %q does not state %s: %q", name, typed, effect)
 	}
-	if slices.ContainsFunc(f.fields, submitsOnEnter) || strings.Contains(page.html, "autofocus") {
+	if slices.ContainsFunc(f.Fields, submitsOnEnter) || strings.Contains(page.HTML, "autofocus") {
 		c.errorf("Enter answers the confirmation of %q", name)
 	}
-	values := f.filled()
-	yes := pressing(values, f.buttons[0])
+	values := f.Filled()
+	yes := Pressing(values, f.Buttons[0])
 	for what, sent := range map[string]url.Values{
-		"no answer": values, "an unknown answer": with(values, confirmField, "yes"), "no key": with(yes, "key", ""), "a changed form": with(yes, "added", "1"),
+		"no answer": values, "an unknown answer": With(values, ConfirmField, "yes"), "no key": With(yes, "key", ""), "a changed form": With(yes, "added", "1"),
 	} {
 		if _, acted := c.send(f, sent); acted {
 			c.errorf("%q acts with %s", name, what)
 		}
 	}
-	back, acted := c.send(f, pressing(values, f.buttons[1]))
+	back, acted := c.send(f, Pressing(values, f.Buttons[1]))
 	if acted {
 		c.errorf("%q acts on going back", name)
 	}
@@ -324,7 +324,7 @@ func (c formCheck) checkConfirmation(name string, page *document, entered url.Va
 	if !acted {
 		c.errorf("%q does nothing when confirmed", name)
 	}
-	if p := c.s.refusal.Load(); !strings.Contains(refused.html, p.Detail) {
+	if p := c.s.Refusal.Load(); !strings.Contains(refused.HTML, p.Detail) {
 		c.errorf("%q does not show the API's error", name)
 	}
 	c.checkKept("the refusal of "+name, refused, entered)
@@ -332,22 +332,22 @@ func (c formCheck) checkConfirmation(name string, page *document, entered url.Va
 
 // checkKept checks that the submitted form shows what was entered, and that all other forms
 // show what they showed before.
-func (c formCheck) checkKept(after string, result *document, entered url.Values) {
+func (c formCheck) checkKept(after string, result *Document, entered url.Values) {
 	want := url.Values{}
-	for _, n := range c.form.fields {
-		name := attribute(n, "name")
-		if isSecret(n) && strings.Contains(result.html, `"`+typedSecret+`"`) {
+	for _, n := range c.form.Fields {
+		name := Attribute(n, "name")
+		if IsSecret(n) && strings.Contains(result.HTML, `"`+TypedSecret+`"`) {
 			c.errorf("after %s the page contains the secret %s", after, name)
 		}
-		if !isHidden(n) && !isSecret(n) && entered.Has(name) {
+		if !IsHidden(n) && !IsSecret(n) && entered.Has(name) {
 			want[name] = entered[name]
 		}
 	}
 	if len(want) == 0 && len(visible(c.form)) == 0 {
 		return
 	}
-	if i := slices.IndexFunc(result.forms, func(f *htmlForm) bool { return f.to == Root+"/step-up" }); i >= 0 {
-		carried := result.forms[i].values(isHidden)
+	if i := slices.IndexFunc(result.Forms, func(f *HtmlForm) bool { return f.To == Root+"/step-up" }); i >= 0 {
+		carried := result.Forms[i].Values(IsHidden)
 		for name := range want {
 			if !slices.Equal(carried[name], want[name]) {
 				c.errorf("after %s the page for the second factor has %s=%q, want %q", after, name, carried[name], want[name])
@@ -355,22 +355,22 @@ func (c formCheck) checkKept(after string, result *document, entered url.Values)
 		}
 		return
 	}
-	if len(result.forms) != len(c.page.forms) {
-		c.errorf("after %s the page has %d forms, want %d", after, len(result.forms), len(c.page.forms))
+	if len(result.Forms) != len(c.page.Forms) {
+		c.errorf("after %s the page has %d forms, want %d", after, len(result.Forms), len(c.page.Forms))
 		return
 	}
-	for i, f := range result.forms {
+	for i, f := range result.Forms {
 		if i != c.index {
-			if diff := cmp.Diff(visible(c.page.forms[i]), visible(f)); diff != "" {
-				c.errorf("after %s the other form %s has changed (-want +got):\n%s", after, f.source, diff)
+			if diff := cmp.Diff(visible(c.page.Forms[i]), visible(f)); diff != "" {
+				c.errorf("after %s the other form %s has changed (-want +got):\n%s", after, f.Source, diff)
 			}
 			continue
 		}
 		if diff := cmp.Diff(want, visible(f)); diff != "" {
 			c.errorf("after %s values are lost (-want +got):\n%s", after, diff)
 		}
-		for n := range f.node.Ancestors() {
-			if n.DataAtom == atom.Details && !hasAttribute(n, "open") {
+		for n := range f.Node.Ancestors() {
+			if n.DataAtom == atom.Details && !HasAttribute(n, "open") {
 				c.errorf("after %s the form is folded away", after)
 			}
 		}

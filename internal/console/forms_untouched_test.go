@@ -21,35 +21,35 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 		t.Skip("long: exhaustive")
 	}
 	t.Parallel()
-	s, ctx := newFormSite(t, openShop), t.Context()
+	s, ctx := NewFormSite(t, OpenShop), t.Context()
 	perPayout, daily, monthly := apitest.CNY("40.00"), apitest.CNY("400.00"), apitest.CNY("4000.00")
-	s.must(s.owner().SetQuota(ctx, "amy", types.QuotaPut{PerPayout: &perPayout, DailyAmount: &daily, DailyCount: 12, MonthlyAmount: &monthly}))
+	s.Must(s.Owner().SetQuota(ctx, "amy", types.QuotaPut{PerPayout: &perPayout, DailyAmount: &daily, DailyCount: 12, MonthlyAmount: &monthly}))
 	settings := func() []any {
-		s.session(apitest.Owner).get(Root + "/team/amy") // waits for the view of quotas
-		m, err := s.platform().Get(ctx)
-		s.must(nil, err)
-		agents, err := s.owner().Agents(ctx)
-		s.must(nil, err)
-		q, err := s.owner().Quota(ctx, "amy")
-		s.must(nil, err)
+		s.Session(apitest.Owner).Get(Root + "/team/amy") // waits for the view of quotas
+		m, err := s.Platform().Get(ctx)
+		s.Must(nil, err)
+		agents, err := s.Owner().Agents(ctx)
+		s.Must(nil, err)
+		q, err := s.Owner().Quota(ctx, "amy")
+		s.Must(nil, err)
 		return []any{m.Profile, m.Exemption, m.OwnerPhone, agents.Agents, q.PerPayout, q.DailyAmount, q.DailyCount, q.MonthlyAmount}
 	}
 	var saved []string
 	saveAll := func(as client.Token, path string) {
-		load := func() []*htmlForm { return readDocument(t, s.session(as).get(Root+path)).forms }
+		load := func() []*HtmlForm { return ReadDocument(t, s.Session(as).Get(Root+path)).Forms }
 		for i := range load() {
 			f := load()[i] // the forms of one page share an idempotency key
-			required := func(n *html.Node) bool { return hasAttribute(n, "required") && attribute(n, "value") == "" }
-			if len(visible(f)) == 0 || slices.ContainsFunc(f.fields, required) { // nothing to edit, or a browser would not send it
+			required := func(n *html.Node) bool { return HasAttribute(n, "required") && Attribute(n, "value") == "" }
+			if len(visible(f)) == 0 || slices.ContainsFunc(f.Fields, required) { // nothing to edit, or a browser would not send it
 				continue
 			}
 			want := settings()
-			result := s.session(as).submit(f, pressing(f.values(func(*html.Node) bool { return true }), f.buttons[0]))
+			result := s.Session(as).Submit(f, Pressing(f.Values(func(*html.Node) bool { return true }), f.Buttons[0]))
 			if diff := cmp.Diff(want, settings()); diff != "" {
-				t.Errorf("%s at %s changes settings (-before +after):\n%s", f.source, path, diff)
+				t.Errorf("%s at %s changes settings (-before +after):\n%s", f.Source, path, diff)
 			}
-			if result.status == http.StatusOK && result.confirmation() == nil {
-				saved = append(saved, attribute(f.buttons[0], "value"))
+			if result.Status == http.StatusOK && result.Confirmation() == nil {
+				saved = append(saved, Attribute(f.Buttons[0], "value"))
 			}
 		}
 	}
@@ -63,8 +63,8 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 
 	// Earlier releases let a merchant name a policy that is not published.
 	var change domain.UpdateMerchantProfile
-	s.must(nil, s.ledger.View(ctx, "m1", func(m *domain.Merchant) { change.Profile = m.Profile }))
+	s.Must(nil, s.Ledger.View(ctx, "m1", func(m *domain.Merchant) { change.Profile = m.Profile }))
 	change.Policy = "unpublished"
-	s.must(s.ledger.Do(ctx, ledger.Request{Merchant: "m1", Key: "unpublished", Actor: domain.Actor{Role: domain.RolePlatform}, Command: change}))
+	s.Must(s.Ledger.Do(ctx, ledger.Request{Merchant: "m1", Key: "unpublished", Actor: domain.Actor{Role: domain.RolePlatform}, Command: change}))
 	saveAll(apitest.Platform, "/platform/merchants/m1")
 }

@@ -20,7 +20,7 @@ func TestFundsNotice(t *testing.T) {
 		Rail: "bank", Currency: "CNY", Status: types.FundsShortfall, CheckedAt: &at,
 		Balance: cny("147.40"), Wallets: cny("1863.40"), InFlight: cny("0.00"), Shortfall: cny("1716.00"),
 	})
-	s := newSiteWith(t, func(o *api.Options) {
+	s := NewSiteWith(t, func(o *api.Options) {
 		o.Upkeep.Funds = func() ([]types.FundsAccount, error) {
 			return []types.FundsAccount{result.Load().(types.FundsAccount)}, nil
 		}
@@ -29,15 +29,15 @@ func TestFundsNotice(t *testing.T) {
 		t.Fatal(err)
 	}
 	const notice, health = `class="shortfall"`, "/console/platform/health"
-	platform := s.as(apitest.Platform)
-	if !strings.Contains(platform.get("/console/platform").html, notice) || !strings.Contains(platform.get(health).html, "1,716.00") {
+	platform := s.BrowserAs(apitest.Platform)
+	if !strings.Contains(platform.Get("/console/platform").HTML, notice) || !strings.Contains(platform.Get(health).HTML, "1,716.00") {
 		t.Error("the platform does not see the shortfall")
 	}
-	if strings.Contains(s.as(apitest.Owner).get("/console/wallet").html, notice) {
+	if strings.Contains(s.BrowserAs(apitest.Owner).Get("/console/wallet").HTML, notice) {
 		t.Error("a merchant sees the shortfall of the platform's account")
 	}
 	result.Store(types.FundsAccount{Rail: "bank", Status: types.FundsUnknown, Reason: "NO_BALANCE"})
-	if page := platform.get(health).html; strings.Contains(page, notice) || !strings.Contains(page, english("funds.reason.NO_BALANCE")) {
+	if page := platform.Get(health).HTML; strings.Contains(page, notice) || !strings.Contains(page, English("funds.reason.NO_BALANCE")) {
 		t.Errorf("an unknown balance:\n%s", page)
 	}
 }

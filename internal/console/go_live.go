@@ -10,22 +10,22 @@ import (
 )
 
 // goLiveHandler takes the sandbox live, and afterwards says what to do first.
-var goLiveHandler = handler{
-	of: &goLivePage, actions: []string{"go_live"},
-	get: showGoLive,
-	post: func(v *visit) (any, error) {
-		_, err := v.api.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")})
+var goLiveHandler = Handler{
+	Of: &GoLivePage, Actions: []string{"go_live"},
+	Get: showGoLive,
+	Post: func(v *Visit) (any, error) {
+		_, err := v.API.GoLive(v.Context(), types.AdministratorProof{Password: v.PostFormValue("password")})
 		if err == nil { // the next request waits for the switch, and the page shows how it ended
-			return v.goOn(Root + "/platform/live")
+			return v.GoOn(Root + "/platform/live")
 		}
 		view, failed := showGoLive(v)
-		return view, cmp.Or(passwordError(v, "password", err), failed)
+		return view, cmp.Or(PasswordError(v, "password", err), failed)
 	},
 }
 
 type goLiveView struct {
 	types.GoingLive
-	Form              *form
+	Form              *Form
 	Password          bool // the person has one, and not an identity provider
 	Rail, SMS, Backup bool // are connected
 	NoClaimPage       bool // the shop pays by claim link, and no claim page is connected
@@ -33,8 +33,8 @@ type goLiveView struct {
 	Lacks             []types.RailTrial
 }
 
-func showGoLive(v *visit) (any, error) {
-	all, err := v.api.Connections(v.Context(), client.SkipLeftovers())
+func showGoLive(v *Visit) (any, error) {
+	all, err := v.API.Connections(v.Context(), client.SkipLeftovers())
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +43,7 @@ func showGoLive(v *visit) (any, error) {
 		connected[k.Group] = connected[k.Group] || k.Overridden != "" ||
 			slices.ContainsFunc(all.Connections, func(c types.Connection) bool { return c.Kind == k.Kind && !c.Closed })
 	}
-	sms, err := v.api.SMSProvider(v.Context())
+	sms, err := v.API.SMSProvider(v.Context())
 	if err != nil {
 		return nil, err
 	}
@@ -51,11 +51,11 @@ func showGoLive(v *visit) (any, error) {
 	for _, c := range all.Connections {
 		lacks = append(lacks, c.Lacks...)
 	}
-	policy, err := v.nextPolicy() // there may be no shop yet
+	policy, err := v.NextPolicy() // there may be no shop yet
 	return &goLiveView{
 		NoClaimPage: err == nil && policy.PayeeSource == domain.PayeeSourceClaim && !connected["claims"],
 		Lacks:       lacks, SMSUnconfirmed: sms.Test == types.SMSTestSent,
-		GoingLive: all.Live, Form: v.newForm(), Password: v.caller.User != "",
+		GoingLive: all.Live, Form: v.NewForm(), Password: v.Caller.User != "",
 		Rail: connected["rails"], SMS: connected["sms"], Backup: connected["backup"],
 	}, nil
 }

@@ -20,29 +20,29 @@ type handOverForm struct {
 // changesSearched is how many of a merchant's latest access changes are searched for its founder.
 const changesSearched = 200
 
-func newHandOverForm(v *visit) (*handOverForm, error) {
-	if !v.can("change-owner") {
+func newHandOverForm(v *Visit) (*handOverForm, error) {
+	if !v.Can("change-owner") {
 		return nil, nil
 	}
 	founder, err := isFounder(v)
-	ownsAnother := slices.ContainsFunc(v.caller.Roles, func(m types.Membership) bool {
-		return m.Role == string(domain.RoleOwner) && m.Merchant != v.merchant.ID()
+	ownsAnother := slices.ContainsFunc(v.Caller.Roles, func(m types.Membership) bool {
+		return m.Role == string(domain.RoleOwner) && m.Merchant != v.Merchant.ID()
 	})
-	return &handOverForm{Administrator: founder && !ownsAnother, Ticked: v.oneShop()}, err
+	return &handOverForm{Administrator: founder && !ownsAnother, Ticked: v.OneShop()}, err
 }
 
 // isFounder reports whether the administrator owns the page's merchant, or did until they invited a
 // successor or changed the owner.
-func isFounder(v *visit) (bool, error) {
-	if v.caller.User == "" || v.ownerRole(v.merchant.ID()).Role != "" {
-		return v.caller.User != "", nil
+func isFounder(v *Visit) (bool, error) {
+	if v.Caller.User == "" || v.OwnerRole(v.Merchant.ID()).Role != "" {
+		return v.Caller.User != "", nil
 	}
-	members, err := v.api.Members(v.Context())
-	i := slices.IndexFunc(members.Members, func(m types.Member) bool { return m.User == v.caller.User })
+	members, err := v.API.Members(v.Context())
+	i := slices.IndexFunc(members.Members, func(m types.Member) bool { return m.User == v.Caller.User })
 	if i < 0 {
 		return false, err
 	}
-	log, err := v.merchant.AccessChanges(v.Context(), client.Page{Limit: changesSearched})
+	log, err := v.Merchant.AccessChanges(v.Context(), client.Page{Limit: changesSearched})
 	return slices.ContainsFunc(log.Changes, func(c types.AccessChange) bool {
 		return c.Role == string(domain.RoleOwner) && c.Login == members.Members[i].Person
 	}), err
@@ -50,17 +50,17 @@ func isFounder(v *visit) (bool, error) {
 
 // handOver changes a merchant's owner, and shows the link with which the new one logs in. Both steps can
 // be repeated, so a form that failed halfway can be sent again.
-func handOver(v *visit, id string) (any, error) {
-	shop := cmp.Or(v.administrator, v.api).Merchant(id)
+func handOver(v *Visit, id string) (any, error) {
+	shop := cmp.Or(v.Administrator, v.API).Merchant(id)
 	about, err := shop.Get(v.Context())
 	if err != nil {
 		return nil, err
 	}
-	v.turnTo(about)
+	v.TurnTo(about)
 	scope := "" // the server stores no logins, or the caller is an API key
-	if v.can("revoke-token") {
+	if v.Can("revoke-token") {
 		scope = types.HandOverShop
-		if v.text("administrator") != "" {
+		if v.Text("administrator") != "" {
 			scope = types.HandOverLedger
 		}
 	}
@@ -68,51 +68,51 @@ func handOver(v *visit, id string) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := v.confirm(c); err != nil {
+	if err := v.Confirm(c); err != nil {
 		return nil, err
 	}
-	if v.administrator != nil { // a founder's browser cannot leave the owner's role once it has ended
-		if err := useRole(v, types.Membership{Role: string(domain.RolePlatform)}); err != nil {
+	if v.Administrator != nil { // a founder's browser cannot leave the owner's role once it has ended
+		if err := UseRole(v, types.Membership{Role: string(domain.RolePlatform)}); err != nil {
 			return nil, err
 		}
 	}
-	if _, err := shop.ChangeOwner(v.Context(), types.Operator{ID: v.text("id"), Phone: v.text("phone")}, v.key("")); err != nil {
+	if _, err := shop.ChangeOwner(v.Context(), types.Operator{ID: v.Text("id"), Phone: v.Text("phone")}, v.Key("")); err != nil {
 		return nil, err
 	}
 	if err := actAsAdministrator(v); err != nil {
 		return nil, err
 	}
 	if scope == "" {
-		return v.goTo(v.URL.Path)
+		return v.GoTo(v.URL.Path)
 	}
-	link, err := shop.InviteMember(v.Context(), types.MemberInvite{Role: string(domain.RoleOwner), Account: v.text("id"), HandOver: scope})
+	link, err := shop.InviteMember(v.Context(), types.MemberInvite{Role: string(domain.RoleOwner), Account: v.Text("id"), HandOver: scope})
 	if err != nil {
 		return nil, err
 	}
-	return showLink(v, link, shopsPath+escape(id))
+	return ShowLink(v, link, ShopsPath+Escape(id))
 }
 
 // actAsAdministrator takes a founder's visit out of the owner's role, which has ended.
-func actAsAdministrator(v *visit) error {
-	if v.administrator == nil {
+func actAsAdministrator(v *Visit) error {
+	if v.Administrator == nil {
 		return nil
 	}
-	caller, err := v.administrator.Caller(v.Context())
+	caller, err := v.Administrator.Caller(v.Context())
 	if err != nil {
 		return err
 	}
-	v.api, v.caller, v.administrator, v.owner = v.administrator, caller, nil, nil
-	v.turnTo(v.about)
+	v.API, v.Caller, v.Administrator, v.Owner = v.Administrator, caller, nil, nil
+	v.TurnTo(v.About)
 	return nil
 }
 
 // describeHandOver says what ends, what becomes of the administrator's role, and what remains.
-func describeHandOver(v *visit, shop client.Merchant, scope string) (confirmation, error) {
-	c := confirmation{Action: "change_owner", Danger: true, Everywhere: true, Facts: []keyValue{
-		v.fact("merchant", v.shopName()), v.entered("hand_over.id", "id"), v.entered("hand_over.phone", "phone"),
+func describeHandOver(v *Visit, shop client.Merchant, scope string) (Confirmation, error) {
+	c := Confirmation{Action: "change_owner", Danger: true, Everywhere: true, Facts: []KeyValue{
+		v.Fact("merchant", v.ShopName()), v.Entered("hand_over.id", "id"), v.Entered("hand_over.phone", "phone"),
 	}}
-	owner := types.Membership{Role: string(domain.RoleOwner), Merchant: shop.ID(), Account: v.about.Owner}
-	c.Remaining = remaining.AfterHandOver(shop.ID(), remaining.AfterOwnerChange(remainingOf(v, owner)))
+	owner := types.Membership{Role: string(domain.RoleOwner), Merchant: shop.ID(), Account: v.About.Owner}
+	c.Remaining = remaining.AfterHandOver(shop.ID(), remaining.AfterOwnerChange(RemainingOf(v, owner)))
 	if scope == "" {
 		return c, nil
 	}
@@ -122,22 +122,22 @@ func describeHandOver(v *visit, shop client.Merchant, scope string) (confirmatio
 	}
 	for _, m := range members.Members {
 		if m.Membership == owner {
-			c.Facts = append(c.Facts, keyValue{v.say("hand_over.login"), m.User})
+			c.Facts = append(c.Facts, KeyValue{Key: v.Say("hand_over.login"), Value: m.User})
 		}
 	}
-	effects := []string{v.say("hand_over.ends")}
-	if i := slices.IndexFunc(v.caller.Roles, administers); scope == types.HandOverLedger && i >= 0 {
-		effects = append(effects, v.say("hand_over.leaves"))
-		c.Remaining = remaining.AfterLedgerHandOver(shop.ID(), c.Remaining, remainingOf(v, v.caller.Roles[i]))
+	effects := []string{v.Say("hand_over.ends")}
+	if i := slices.IndexFunc(v.Caller.Roles, Administers); scope == types.HandOverLedger && i >= 0 {
+		effects = append(effects, v.Say("hand_over.leaves"))
+		c.Remaining = remaining.AfterLedgerHandOver(shop.ID(), c.Remaining, RemainingOf(v, v.Caller.Roles[i]))
 	} else {
 		founder, err := isFounder(v)
 		if err != nil {
 			return c, err
 		}
 		if founder {
-			effects = append(effects, v.say("hand_over.stays"))
+			effects = append(effects, v.Say("hand_over.stays"))
 		}
-		warning, err := ownershipWarning(v, false)
+		warning, err := OwnershipWarning(v, false)
 		if err != nil {
 			return c, err
 		}

@@ -11,16 +11,16 @@ import (
 
 // healthHandler tells whether the service works as it should: the rails and the SMS provider, which
 // it can test, how far the lists are behind the log, and what is not ready.
-var healthHandler = handler{
-	of: &healthPage, actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "void_tests"},
-	get: func(v *visit) (any, error) { return showHealth(v, &healthView{}) },
-	post: func(v *visit) (any, error) {
+var healthHandler = Handler{
+	Of: &HealthPage, Actions: []string{"test_rails", "test_sms", "confirm_sms", "check_funds", "void_tests"},
+	Get: func(v *Visit) (any, error) { return showHealth(v, &healthView{}) },
+	Post: func(v *Visit) (any, error) {
 		results := &healthView{}
 		var err error
-		if v.action() != "void_tests" {
+		if v.Action() != "void_tests" {
 			err = testProvider(v, results)
 		} else if err = voidTests(v); err == nil {
-			return v.goTo(Root + "/platform/health")
+			return v.GoTo(Root + "/platform/health")
 		}
 		view, failed := showHealth(v, results)
 		return view, cmp.Or(err, failed)
@@ -28,69 +28,69 @@ var healthHandler = handler{
 }
 
 // testProvider runs the test of the pressed button, and puts its result into the view.
-func testProvider(v *visit, view *healthView) error {
-	if v.action() == "check_funds" { // the page shows the stored result
-		_, err := v.api.CheckFunds(v.Context(), types.FundsCheck{})
+func testProvider(v *Visit, view *healthView) error {
+	if v.Action() == "check_funds" { // the page shows the stored result
+		_, err := v.API.CheckFunds(v.Context(), types.FundsCheck{})
 		return err
 	}
-	if v.action() == "test_rails" {
-		tested, err := v.api.TestRails(v.Context(), "")
+	if v.Action() == "test_rails" {
+		tested, err := v.API.TestRails(v.Context(), "")
 		view.RailTests = tested.Trials
 		return err
 	}
-	if v.action() == "confirm_sms" {
+	if v.Action() == "confirm_sms" {
 		return confirmTestSMS(v)
 	}
-	tested, err := v.api.TestSMS(v.Context(), strings.TrimSpace(v.PostFormValue("phone")))
+	tested, err := v.API.TestSMS(v.Context(), strings.TrimSpace(v.PostFormValue("phone")))
 	if err == nil {
 		view.SMSTest = &tested
 	}
 	return err
 }
 
-func showHealth(v *visit, view *healthView) (any, error) {
+func showHealth(v *Visit, view *healthView) (any, error) {
 	ctx := v.Context()
-	view.Form, view.Book = v.newForm(), v.URL.Query().Get("book") != ""
-	view.ChecksFunds, view.SeesChannels = v.can("check-funds"), v.can("list-notification-channels")
-	view.UploadsStatements = v.can("import-statement") && v.can("store-statement-file")
-	view.VoidsTests = v.can("void-tests")
+	view.Form, view.Book = v.NewForm(), v.URL.Query().Get("book") != ""
+	view.ChecksFunds, view.SeesChannels = v.Can("check-funds"), v.Can("list-notification-channels")
+	view.UploadsStatements = v.Can("import-statement") && v.Can("store-statement-file")
+	view.VoidsTests = v.Can("void-tests")
 	var err error
-	if view.Health, err = v.api.Health(ctx); err != nil {
+	if view.Health, err = v.API.Health(ctx); err != nil {
 		return nil, err
 	}
 	view.Fails = view.FailedSMSTest() || slices.ContainsFunc(view.RailTests, func(t types.RailTrial) bool { return !t.OK })
 	for _, c := range view.Conditions {
-		view.Found = append(view.Found, v.conditionRow(&c))
+		view.Found = append(view.Found, v.ConditionRow(&c))
 		view.Fails = view.Fails || c.Severity == "failure" || c.Stops != ""
 	}
-	view.Backup = v.at(&view.BackupAt)
+	view.Backup = v.At(&view.BackupAt)
 	for _, c := range view.Certificates {
-		view.Expiries = append(view.Expiries, certificateRow{c, v.at(&c.ExpiresAt)})
+		view.Expiries = append(view.Expiries, certificateRow{c, v.At(&c.ExpiresAt)})
 	}
 	// What follows may fail because of a condition, which the page must show nevertheless.
-	rails, err := v.api.Rails(ctx, view.Book)
+	rails, err := v.API.Rails(ctx, view.Book)
 	if err != nil {
 		return view, err
 	}
 	view.Rails = rails.Rails
 	isSandbox := func(r types.Rail) bool { return r.Rail == types.SandboxRail }
-	if real := slices.DeleteFunc(slices.Clone(view.Rails), isSandbox); v.isSingleShop() && len(real) > 0 {
+	if real := slices.DeleteFunc(slices.Clone(view.Rails), isSandbox); v.IsSingleShop() && len(real) > 0 {
 		real[0].Open, real[0].HeldBack, real[0].Lag = view.Rails[0].Open, view.Rails[0].HeldBack, view.Rails[0].Lag // of all rails
 		view.Rails = real
 	}
-	view.TestsRails = v.can("test-rails") && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" })
-	if view.SMS, err = v.api.SMSProvider(ctx); err != nil {
+	view.TestsRails = v.Can("test-rails") && slices.ContainsFunc(view.Rails, func(r types.Rail) bool { return r.Kind != "" })
+	if view.SMS, err = v.API.SMSProvider(ctx); err != nil {
 		return view, err
 	}
 	if view.FailedSMSTest() { // the state is that of an earlier test
 		view.SMS.Test = ""
 	}
-	view.Connects = v.can("list-connections")
-	view.TestsSMS = v.can("test-sms-provider") && view.SMS.Kind != ""
-	if view.Funds, err = v.fundsRows(); err != nil {
+	view.Connects = v.Can("list-connections")
+	view.TestsSMS = v.Can("test-sms-provider") && view.SMS.Kind != ""
+	if view.Funds, err = v.FundsRows(); err != nil {
 		return view, err
 	}
-	views, err := v.api.Projections(ctx)
+	views, err := v.API.Projections(ctx)
 	for _, p := range views.Views {
 		row := viewRow{View: p, Words: "health.view." + p.State, Tone: "wait", Behind: fmt.Sprintf("%.1f", p.LagSeconds)}
 		switch p.State {
@@ -101,7 +101,7 @@ func showHealth(v *visit, view *healthView) (any, error) {
 		}
 		view.Views = append(view.Views, row)
 	}
-	if !v.showsDeveloperParts() && !slices.ContainsFunc(view.Views, func(row viewRow) bool { return row.Tone == "bad" }) {
+	if !v.ShowsDeveloperParts() && !slices.ContainsFunc(view.Views, func(row viewRow) bool { return row.Tone == "bad" }) {
 		view.Views = nil
 	}
 	return view, err
@@ -117,18 +117,18 @@ func (h *healthView) FailedSMSTest() bool { return h.SMSTest != nil && !h.SMSTes
 
 type healthView struct {
 	types.Health
-	Backup     *moment // nil: there is none
+	Backup     *Moment // nil: there is none
 	Expiries   []certificateRow
-	Found      []conditionRow
+	Found      []ConditionRow
 	VoidsTests bool
 	Fails      bool // a condition is more than a warning, or a test has failed
 
 	Rails []types.Rail
-	Funds []fundsRow
+	Funds []FundsRow
 	Book  bool // the rails' own books are added up too
 	Views []viewRow
 
-	Form                 *form
+	Form                 *Form
 	SMS                  types.SMSProvider
 	TestsRails, TestsSMS bool // there is a real provider, and the person may test it
 	Connects             bool // the person may connect providers
@@ -141,7 +141,7 @@ type healthView struct {
 
 type certificateRow struct {
 	types.Certificate
-	Expires *moment
+	Expires *Moment
 }
 
 // viewRow is a list's source, and how far it is behind.

@@ -9,9 +9,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// helpTopics say where the manual explains each screen. Screens are named by their templates.
+// HelpTopics say where the manual explains each screen. Screens are named by their templates.
 // Both Chinese scripts share one page; a topic without it opens in English.
-var helpTopics = []struct{ screens, english, chinese string }{
+var HelpTopics = []struct{ screens, English, Chinese string }{
 	{"account roles enrol factor", "console.md#log-in", "zh/guide.md#登录"},
 	{"home search", "console.md#home-and-search", "zh/guide.md#首页与搜索"},
 	{"setup", "start.md", "zh/start.md"},
@@ -49,15 +49,15 @@ var helpTopics = []struct{ screens, english, chinese string }{
 type subtopic interface{ HelpTopic() string }
 
 // HelpAddress is the manual's page for this screen, or else the list of pages.
-func (s *screenView) HelpAddress() string {
+func (s *ScreenView) HelpAddress() string {
 	name := s.Page
 	if view, ok := s.Content.(subtopic); ok && !isNil(view) {
 		name += "/" + view.HelpTopic()
 	}
 	english, chinese := "", "zh/"
-	for _, topic := range helpTopics {
+	for _, topic := range HelpTopics {
 		if slices.Contains(strings.Fields(topic.screens), name) {
-			english, chinese = topic.english, topic.chinese
+			english, chinese = topic.English, topic.Chinese
 		}
 	}
 	if s.Lang == explain.English {

@@ -17,16 +17,16 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-func requestManual(method, address string) *httptest.ResponseRecorder {
+func RequestManual(method, address string) *httptest.ResponseRecorder {
 	w := httptest.NewRecorder()
 	new(Console).Before(http.NotFoundHandler()).ServeHTTP(w, httptest.NewRequest(method, address, nil))
 	return w
 }
 
-// manualCrawler holds the anchors of each address that it has read.
-type manualCrawler map[string]map[string]bool
+// ManualCrawler holds the anchors of each address that it has read.
+type ManualCrawler map[string]map[string]bool
 
-func (seen manualCrawler) follow(t *testing.T, from, address string) {
+func (seen ManualCrawler) Follow(t *testing.T, from, address string) {
 	to, err := (&url.URL{Path: from}).Parse(address)
 	if err != nil {
 		t.Fatal(err)
@@ -37,7 +37,7 @@ func (seen manualCrawler) follow(t *testing.T, from, address string) {
 	if seen[to.Path] == nil {
 		seen[to.Path] = map[string]bool{}
 		for _, link := range seen.read(t, from, to.Path) {
-			seen.follow(t, to.Path, link)
+			seen.Follow(t, to.Path, link)
 		}
 	}
 	if to.Fragment != "" && !seen[to.Path][to.Fragment] {
@@ -45,8 +45,8 @@ func (seen manualCrawler) follow(t *testing.T, from, address string) {
 	}
 }
 
-func (seen manualCrawler) read(t *testing.T, from, address string) (links []string) {
-	w := requestManual(http.MethodGet, address)
+func (seen ManualCrawler) read(t *testing.T, from, address string) (links []string) {
+	w := RequestManual(http.MethodGet, address)
 	if w.Code != http.StatusOK {
 		t.Errorf("%s links to %s, which answers %d", from, address, w.Code)
 	}
@@ -58,8 +58,8 @@ func (seen manualCrawler) read(t *testing.T, from, address string) (links []stri
 		t.Fatal(err)
 	}
 	for n := range root.Descendants() {
-		seen[address][attribute(n, "id")] = true
-		link := attribute(n, "href") + attribute(n, "src")
+		seen[address][Attribute(n, "id")] = true
+		link := Attribute(n, "href") + Attribute(n, "src")
 		if n.Data != "a" && strings.Contains(link, "//") {
 			t.Errorf("%s loads %s", address, link)
 		}
@@ -72,13 +72,13 @@ func (seen manualCrawler) read(t *testing.T, from, address string) (links []stri
 
 func TestManualLinks(t *testing.T) {
 	t.Parallel()
-	seen := manualCrawler{}
-	seen.follow(t, Root, manual.Root)
-	for _, topic := range helpTopics {
-		seen.follow(t, Root, manual.Root+topic.english)
-		seen.follow(t, Root, manual.Root+topic.chinese)
+	seen := ManualCrawler{}
+	seen.Follow(t, Root, manual.Root)
+	for _, topic := range HelpTopics {
+		seen.Follow(t, Root, manual.Root+topic.English)
+		seen.Follow(t, Root, manual.Root+topic.Chinese)
 	}
-	list := requestManual(http.MethodGet, manual.Root).Body.String()
+	list := RequestManual(http.MethodGet, manual.Root).Body.String()
 	err := fs.WalkDir(os.DirFS("../../docs"), ".", func(name string, _ fs.DirEntry, err error) error {
 		if strings.HasSuffix(name, ".md") && !strings.Contains(list, manual.Root+name) {
 			t.Errorf("the list of pages lacks %s", name)
@@ -101,7 +101,7 @@ func TestManualAddresses(t *testing.T) {
 		"POST /manual/start.md": http.StatusMethodNotAllowed,
 	} {
 		method, address, _ := strings.Cut(request, " ")
-		if got := requestManual(method, address).Code; got != want {
+		if got := RequestManual(method, address).Code; got != want {
 			t.Errorf("%s answers %d, want %d", request, got, want)
 		}
 	}
@@ -109,24 +109,24 @@ func TestManualAddresses(t *testing.T) {
 
 func TestHelpOpensTheScreensPage(t *testing.T) {
 	t.Parallel()
-	for _, p := range allPages() {
+	for _, p := range AllPages() {
 		for _, lang := range explain.Langs() {
-			if address := (&screenView{Page: p.name, Lang: lang}).HelpAddress(); !strings.Contains(address, ".md") {
-				t.Errorf("%s has no help topic in %s", p.name, lang)
+			if address := (&ScreenView{Page: p.Name, Lang: lang}).HelpAddress(); !strings.Contains(address, ".md") {
+				t.Errorf("%s has no help topic in %s", p.Name, lang)
 			}
 		}
 	}
-	sms := &screenView{Page: "connect", Lang: explain.English, Content: &connectView{ConnectionKind: types.ConnectionKind{Group: "sms"}}}
+	sms := &ScreenView{Page: "connect", Lang: explain.English, Content: &connectView{ConnectionKind: types.ConnectionKind{Group: "sms"}}}
 	if got := sms.HelpAddress(); got != manual.Root+"operating/sms.md" {
 		t.Errorf("Help for an SMS provider opens %s", got)
 	}
-	b := newSite(t).as(apitest.Platform)
+	b := NewSite(t).BrowserAs(apitest.Platform)
 	for lang, want := range map[string]string{"en": "console.md#", "zh-Hans": "zh/guide.md#", "zh-Hant": "zh/guide.md#"} {
-		page := b.post(Root+"/language", "language", lang, "to", Root+"/account")
-		address := attribute(readDocument(t, page).find("id", "help"), "href")
+		page := b.Post(Root+"/language", "language", lang, "to", Root+"/account")
+		address := Attribute(ReadDocument(t, page).Find("id", "help"), "href")
 		if !strings.HasPrefix(address, manual.Root+want) {
 			t.Errorf("Help in %s opens %s", lang, address)
 		}
-		manualCrawler{}.follow(t, Root, address)
+		ManualCrawler{}.Follow(t, Root, address)
 	}
 }

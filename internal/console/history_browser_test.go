@@ -16,33 +16,33 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
-// move presses one of the browser's own buttons, and fails unless a page of the console follows.
-func (b *tab) move(button string) {
-	b.t.Helper()
-	b.run(chromedp.Evaluate[chromedp.Void](`window.left = performance.now(), void 0`))
-	left := ask[float64](b, `window.left`)
+// Move presses one of the browser's own buttons, and fails unless a page of the console follows.
+func (b *Tab) Move(button string) {
+	b.T.Helper()
+	b.Run(chromedp.Evaluate[chromedp.Void](`window.left = performance.now(), void 0`))
+	left := Ask[float64](b, `window.left`)
 	_ = chromedp.Do(b, chromedp.Evaluate[chromedp.Void](button)) // the page may be gone before it answers
-	poll.Until(b.t, button, func() bool {
+	poll.Until(b.T, button, func() bool {
 		arrived, err := chromedp.Run(b, chromedp.Evaluate[bool](fmt.Sprintf(`window.left !== %v && document.readyState === 'complete'`, left)))
 		return err == nil && arrived // a page that is being left cannot answer
 	})
-	if at := ask[string](b, `location.href`); !strings.HasPrefix(at, b.s.URL+Root) || !ask[bool](b, `!!document.querySelector('#menu, .page.join')`) {
-		b.t.Fatalf("%s leads to %s: %s", button, at, ask[string](b, `document.body.innerText`))
+	if at := Ask[string](b, `location.href`); !strings.HasPrefix(at, b.s.URL+Root) || !Ask[bool](b, `!!document.querySelector('#menu, .page.join')`) {
+		b.T.Fatalf("%s leads to %s: %s", button, at, Ask[string](b, `document.body.innerText`))
 	}
 }
 
-const backButton, forwardButton, reloadButton = `history.back()`, `history.forward()`, `location.reload()`
+const BackButton, ForwardButton, ReloadButton = `history.back()`, `history.forward()`, `location.reload()` // Scripts for the browser's buttons.
 
 // wander goes back so many pages and forward again, reloads, and then wants an element on the page.
-func wander(b *tab, pages int, selector string) {
-	b.t.Helper()
-	for _, button := range slices.Concat(slices.Repeat([]string{backButton}, pages), slices.Repeat([]string{forwardButton}, pages), []string{reloadButton}) {
-		b.move(button)
-		if at := ask[string](b, `location.href`); strings.Contains(at, firstCard[8:]) || strings.Contains(at, secondCard[8:]) || strings.Contains(at, "code") {
-			b.t.Errorf("the address is %s", at)
+func wander(b *Tab, pages int, selector string) {
+	b.T.Helper()
+	for _, button := range slices.Concat(slices.Repeat([]string{BackButton}, pages), slices.Repeat([]string{ForwardButton}, pages), []string{ReloadButton}) {
+		b.Move(button)
+		if at := Ask[string](b, `location.href`); strings.Contains(at, FirstCard[8:]) || strings.Contains(at, SecondCard[8:]) || strings.Contains(at, "code") {
+			b.T.Errorf("the address is %s", at)
 		}
 	}
-	b.has(selector)
+	b.Has(selector)
 }
 
 func TestBackForwardAndReloadPayOnce(t *testing.T) {
@@ -52,78 +52,78 @@ func TestBackForwardAndReloadPayOnce(t *testing.T) {
 		taps          int
 	}{{"order's account", false, true, 4}, {"typed account", true, true, 5}, {"typed account without the script", true, false, 5}} {
 		t.Run(c.name, func(t *testing.T) {
-			s := newTypingShop(t)
-			holders := map[string][2]string{"7001": {firstCard, "林梅"}, "7002": {secondCard, "孙丽"}}
+			s := NewTypingShop(t)
+			holders := map[string][2]string{"7001": {FirstCard, "林梅"}, "7002": {SecondCard, "孙丽"}}
 			account := func(order string) string { return holders[order][0] + " " + holders[order][1] }
 			for no, holder := range holders {
 				facts := types.OrderFacts{State: "completed", Customer: "buyer-" + no, Total: apitest.CNY("300.00")}
 				if !c.typed {
 					facts.Payee = "bank:" + holder[0] + ", " + holder[1]
 				}
-				s.must(nil, s.platform().PutOrder(t.Context(), no, facts))
+				s.Must(nil, s.Platform().PutOrder(t.Context(), no, facts))
 			}
-			amy := &smallPhone{tab: newChrome(t, s.site).tab(look{phone, "zh-Hans", false, c.script})}
-			amy.open(Root + "/login")
-			amy.fill("name", "amy")
-			amy.fill("password", testPassword)
-			amy.press(`form:has([name=password]) button`)
+			amy := &SmallPhone{Tab: NewChrome(t, s.Site).Tab(Look{Width: Phone, Lang: "zh-Hans", Dark: false, Script: c.script})}
+			amy.Open(Root + "/login")
+			amy.Fill("name", "amy")
+			amy.Fill("password", TestPassword)
+			amy.Press(`form:has([name=password]) button`)
 			request := func(order, amount string) {
-				amy.open(Root + "/pay")
-				amy.enter("order", order)
-				amy.follow(`#find-order button`)
-				wander(amy.tab, 1, `form.payout`)
-				amy.enter("amount", amount)
-				amy.tap(`[name=reason][value=shipping]`)
+				amy.Open(Root + "/pay")
+				amy.Enter("order", order)
+				amy.Follow(`#find-order button`)
+				wander(amy.Tab, 1, `form.payout`)
+				amy.Enter("amount", amount)
+				amy.Tap(`[name=reason][value=shipping]`)
 				if c.typed {
-					amy.enter("payee", account(order))
+					amy.Enter("payee", account(order))
 				}
-				amy.follow(`button[value=ask]`)
+				amy.Follow(`button[value=ask]`)
 			}
 
 			request("7001", "8")
-			wander(amy.tab, 2, `[name=code]`)
+			wander(amy.Tab, 2, `[name=code]`)
 			if c.typed {
-				amy.sees(inFours(firstCard))
+				amy.Sees(InFours(FirstCard))
 			}
-			first := amy.payoutNo()
+			first := amy.PayoutNo()
 			code, err := s.Code(t.Context(), first)
-			s.must(nil, err)
-			amy.fill("code", "0"+code)
-			amy.press(`button[value=confirm]`)
-			wander(amy.tab, 2, `[role=alert]`)
-			amy.enter("code", code) // it covers the next payout
-			amy.follow(`button[value=confirm]`)
-			wander(amy.tab, 4, `#payment .done`)
-			amy.took("paying with a code", c.taps, c.taps-1)
+			s.Must(nil, err)
+			amy.Fill("code", "0"+code)
+			amy.Press(`button[value=confirm]`)
+			wander(amy.Tab, 2, `[role=alert]`)
+			amy.Enter("code", code) // it covers the next payout
+			amy.Follow(`button[value=confirm]`)
+			wander(amy.Tab, 4, `#payment .done`)
+			amy.Took("paying with a code", c.taps, c.taps-1)
 
 			request("7002", "9")
-			wander(amy.tab, 2, `button.main[name=confirmation]`)
-			amy.press(`button[name=confirmation][value=back]`)
-			wander(amy.tab, 2, `[name=amount][value="9"]`)
-			amy.press(`button[value=ask]`)
-			wander(amy.tab, 3, `button.main[name=confirmation]`)
-			amy.follow(`button.main[name=confirmation]`)
-			wander(amy.tab, 5, `#payment .done`)
-			amy.took("paying with the confirmation", c.taps, c.taps-2)
-			second := amy.payoutNo()
+			wander(amy.Tab, 2, `button.main[name=confirmation]`)
+			amy.Press(`button[name=confirmation][value=back]`)
+			wander(amy.Tab, 2, `[name=amount][value="9"]`)
+			amy.Press(`button[value=ask]`)
+			wander(amy.Tab, 3, `button.main[name=confirmation]`)
+			amy.Follow(`button.main[name=confirmation]`)
+			wander(amy.Tab, 5, `#payment .done`)
+			amy.Took("paying with the confirmation", c.taps, c.taps-2)
+			second := amy.PayoutNo()
 
 			// Whoever goes back and pays again is asked about the payout that was made.
-			amy.move(backButton)
-			amy.move(reloadButton)
-			amy.fill("amount", "9")
-			amy.choose(`[name=reason][value=shipping]`)
+			amy.Move(BackButton)
+			amy.Move(ReloadButton)
+			amy.Fill("amount", "9")
+			amy.Choose(`[name=reason][value=shipping]`)
 			if c.typed {
-				amy.choose(`[name=account][value^="` + samePrefix + `"]`)
+				amy.Choose(`[name=account][value^="` + "same " + `"]`)
 			}
-			amy.press(`button[value=ask]`)
-			wander(amy.tab, 1, `#unpaid`)
+			amy.Press(`button[value=ask]`)
+			wander(amy.Tab, 1, `#unpaid`)
 
 			var book []string
 			for entry, err := range s.Bank.Entries(t.Context()) {
-				s.must(nil, err)
+				s.Must(nil, err)
 				book = append(book, entry.Reference)
 			}
-			if want := []string{first, second}; !slices.Equal(slices.Sorted(slices.Values(book)), slices.Sorted(slices.Values(want))) || s.countPayouts("7001")+s.countPayouts("7002") != 2 {
+			if want := []string{first, second}; !slices.Equal(slices.Sorted(slices.Values(book)), slices.Sorted(slices.Values(want))) || s.CountPayouts("7001")+s.CountPayouts("7002") != 2 {
 				t.Errorf("the provider's book has %v, want %v and no further request", book, want)
 			}
 		})
@@ -131,53 +131,53 @@ func TestBackForwardAndReloadPayOnce(t *testing.T) {
 }
 
 // withoutScript logs in on a phone without JavaScript.
-func withoutScript(t *testing.T, s *clearingSite, name string) *tab {
-	b := newChrome(t, s.site).tab(look{phone, "en", false, false})
-	b.open(Root + "/login")
-	b.fill("name", name)
-	b.fill("password", testPassword)
-	b.press(`form:has([name=password]) button`)
+func withoutScript(t *testing.T, s *ClearingSite, name string) *Tab {
+	b := NewChrome(t, s.Site).Tab(Look{Width: Phone, Lang: "en", Dark: false, Script: false})
+	b.Open(Root + "/login")
+	b.Fill("name", name)
+	b.Fill("password", TestPassword)
+	b.Press(`form:has([name=password]) button`)
 	return b
 }
 
 func TestBackFromALargeBatch(t *testing.T) {
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	b := withoutScript(t, s, "wang")
-	b.open(Root + "/several")
-	b.run(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`document.querySelector('[name=table]').value = %q, void 0`, longBatch())))
-	b.press(`button[value=judge]`)
+	b.Open(Root + "/several")
+	b.Run(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`document.querySelector('[name=table]').value = %q, void 0`, LongBatch())))
+	b.Press(`button[value=judge]`)
 	wander(b, 1, `button[value=ask]`)
-	b.press(`button[value=ask]`)
+	b.Press(`button[value=ask]`)
 	wander(b, 2, `[name=code]`)
-	if n := s.countPayouts("o1"); n != 1 {
+	if n := s.CountPayouts("o1"); n != 1 {
 		t.Errorf("the batch made %d payouts", n)
 	}
 }
 
 func TestBackFromAPayoutWithAPhoto(t *testing.T) {
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	b := withoutScript(t, s, "amy")
-	b.open(Root + "/pay?order=o2&amount=1&reason=shipping")
-	b.press(`button[value=ask]`)
-	code, err := s.Code(t.Context(), b.payoutNo())
-	s.must(nil, err)
-	b.fill("code", code) // it covers the next payout
-	b.press(`button[value=confirm]`)
+	b.Open(Root + "/pay?order=o2&amount=1&reason=shipping")
+	b.Press(`button[value=ask]`)
+	code, err := s.Code(t.Context(), b.PayoutNo())
+	s.Must(nil, err)
+	b.Fill("code", code) // it covers the next payout
+	b.Press(`button[value=confirm]`)
 
-	b.open(Root + "/pay?order=o1&amount=8o&reason=shipping")
-	b.run(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`{
+	b.Open(Root + "/pay?order=o1&amount=8o&reason=shipping")
+	b.Run(chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`{
 		const chosen = new DataTransfer(), input = document.querySelector('[name=photo]');
 		chosen.items.add(new File([Uint8Array.from(atob(%q), (c) => c.charCodeAt(0))], 'lid.png'));
 		input.files = chosen.files, input.form.noValidate = true;
-	}`, base64.StdEncoding.EncodeToString(largePhoto()))))
-	b.press(`button[value=ask]`)
+	}`, base64.StdEncoding.EncodeToString(LargePhoto()))))
+	b.Press(`button[value=ask]`)
 	wander(b, 1, `[name=kept_photo]`)
-	b.fill("amount", "8")
-	b.press(`button[value=ask]`)
+	b.Fill("amount", "8")
+	b.Press(`button[value=ask]`)
 	wander(b, 2, `button.main[name=confirmation]`)
-	b.press(`button.main[name=confirmation]`)
+	b.Press(`button.main[name=confirmation]`)
 	wander(b, 3, `[data-kind=upload]`)
-	if n := s.countPayouts("o1"); n != 1 {
+	if n := s.CountPayouts("o1"); n != 1 {
 		t.Errorf("the order has %d payouts", n)
 	}
 }

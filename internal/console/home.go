@@ -12,7 +12,7 @@ import (
 
 // homeHandler shows today's figures, a trend and what needs attention. An agent sees their own
 // payouts, and a user who is bound to no merchant sees all merchants unless the URL names one.
-var homeHandler = handler{of: &homePage, get: showHome}
+var homeHandler = Handler{Of: &HomePage, Get: showHome}
 
 const trendDays = 30
 
@@ -24,18 +24,18 @@ type homeView struct {
 	Own        bool // the figures are those of the agent's own payouts
 	Currencies []dayFigures
 	Available  *types.Money // of one merchant's wallet
-	Quota      *used        // of an agent, today
-	Latest     *choice      // see latestMonth
+	Quota      *Used        // of an agent, today
+	Latest     *Choice      // see latestMonth
 	Past       *dayFigures  // see addPast
 	Pay        bool
 	Stopped    string // why the merchant cannot pay
 	Service    bool   // the person may open the Service page
 
 	Shops  []shopBalance // the owner's further ones
-	Unread []string      // see unreadShopNotices
+	Unread []string      // see UnreadShopNotices
 
 	Attention []attentionRow
-	Lists     []choice // of everything that waits
+	Lists     []Choice // of everything that waits
 }
 
 // dayFigures are today's figures and the trend in one currency.
@@ -63,42 +63,42 @@ type attentionRow struct {
 	More             bool // Count is a lower bound
 }
 
-func showHome(v *visit) (any, error) {
-	view := &homeView{Allowed: v.can("get-statistics"), Pay: v.open(&payPage), SetUp: v.setupUnfinished()}
+func showHome(v *Visit) (any, error) {
+	view := &homeView{Allowed: v.Can("get-statistics"), Pay: v.Open(&PayPage), SetUp: v.SetupUnfinished()}
 	if !view.Allowed {
 		return view, nil
 	}
 	view.Attention = conditionsOnHome(v)
-	scope, everywhere := v.merchant, v.merchant.ID() == ""
+	scope, everywhere := v.Merchant, v.Merchant.ID() == ""
 	var err error
-	profile := v.about.Profile
+	profile := v.About.Profile
 	lists := []string{"todo", "cases"}
 	if everywhere {
 		lists[0] = "queues"
-		scope = v.api.AllMerchants()
-		if profile, err = v.leadingProfile(); err == nil {
+		scope = v.API.AllMerchants()
+		if profile, err = v.LeadingProfile(); err == nil {
 			err = view.addTasksOfAll(v)
 		}
 	} else {
-		view.Available, view.Sample = &v.about.Available, isSampleShop(v)
+		view.Available, view.Sample = &v.About.Available, isSampleShop(v)
 		view.addStopped(v)
 		err = view.addTasks(v)
 		if err == nil {
 			err = view.addOtherShops(v)
 		}
 	}
-	for _, p := range v.openPages(lists...) {
-		list := choice{Name: v.say(p.name + ".title"), Href: Root + p.path}
-		if p.name == "queues" && v.runsOwnShops() {
-			list = choice{Name: v.say("todo.title"), Href: v.todoOfAll()}
+	for _, p := range v.OpenPages(lists...) {
+		list := Choice{Name: v.Say(p.Name + ".title"), Href: Root + p.Path}
+		if p.Name == "queues" && v.RunsOwnShops() {
+			list = Choice{Name: v.Say("todo.title"), Href: v.TodoOfAll()}
 		}
 		view.Lists = append(view.Lists, list)
 	}
 	if err == nil {
 		err = view.addFigures(v, scope, profile)
 	}
-	if err == nil && !everywhere && v.open(&reportPage) {
-		view.Latest, err = latestMonth(v, v.c.now().In(v.zone).Format("2006-01"))
+	if err == nil && !everywhere && v.Open(&ReportPage) {
+		view.Latest, err = latestMonth(v, v.Console.Now().In(v.Zone).Format("2006-01"))
 	}
 	if err == nil {
 		err = view.addPast(v)
@@ -110,47 +110,47 @@ func showHome(v *visit) (any, error) {
 }
 
 // addStopped replaces the Pay button with a notice while the service is suspended or closed.
-func (h *homeView) addStopped(v *visit) {
+func (h *homeView) addStopped(v *Visit) {
 	h.Stopped = whyStopped(v)
 	if h.Stopped != "" {
-		h.Pay, h.Service = false, v.open(&servicePage)
+		h.Pay, h.Service = false, v.Open(&ServicePage)
 	}
 }
 
-func whyStopped(v *visit) string {
-	switch service := v.about.Service; {
+func whyStopped(v *Visit) string {
+	switch service := v.About.Service; {
 	case service.SuspendedByPlatform:
-		return v.say("home.suspended.platform")
+		return v.Say("home.suspended.platform")
 	case service.State == "suspended", service.State == "closed":
-		return v.say("home." + service.State)
+		return v.Say("home." + service.State)
 	}
 	return ""
 }
 
-// leadingProfile gives the trend of all merchants its dates and first currency.
-func (v *visit) leadingProfile() (types.MerchantProfile, error) {
-	if len(v.shops) == 0 {
+// LeadingProfile gives the trend of all merchants its dates and first currency.
+func (v *Visit) LeadingProfile() (types.MerchantProfile, error) {
+	if len(v.Shops) == 0 {
 		return types.MerchantProfile{}, nil
 	}
-	first, err := v.api.Merchant(v.shops[0].Merchant).Get(v.Context())
+	first, err := v.API.Merchant(v.Shops[0].Merchant).Get(v.Context())
 	return first.Profile, err
 }
 
-func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.MerchantProfile) error {
+func (h *homeView) addFigures(v *Visit, scope client.Merchant, profile types.MerchantProfile) error {
 	zone, err := time.LoadLocation(profile.Zone)
 	if err != nil {
 		return err
 	}
-	now, agent := v.c.now(), ""
-	if h.Own = v.caller.Role == string(domain.RoleAgent); h.Own {
-		agent = v.caller.Subject
+	now, agent := v.Console.Now(), ""
+	if h.Own = v.Caller.Role == string(domain.RoleAgent); h.Own {
+		agent = v.Caller.Subject
 	}
 	today, err := scope.Statistics(v.Context(), client.StatisticsFilter{By: "day", Since: now, Agent: agent})
 	if err != nil {
 		return err
 	}
 	last := now.In(zone).Format(time.DateOnly)
-	if v.merchant.ID() != "" { // several merchants have no common date
+	if v.Merchant.ID() != "" { // several merchants have no common date
 		h.Today = last
 	}
 	for _, g := range today.Groups {
@@ -165,27 +165,27 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	if err != nil {
 		return err
 	}
-	open, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Statuses: openStates(), Agent: agent, Totals: true}, client.Page{Limit: 1})
+	open, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Statuses: OpenStates(), Agent: agent, Totals: true}, client.Page{Limit: 1})
 	if err != nil {
 		return err
 	}
-	reserved := tallies(open.Totals, openStates())
+	reserved := Tallies(open.Totals, OpenStates())
 	var currencies []string
 	for _, g := range days.Groups {
-		if g.Accepted.Count > 0 || asBooked(sumGroups(g).bookedSum) { // a refused request may name any currency
-			currencies = withThe(g.Accepted.Sum.Currency, currencies...)
+		if g.Accepted.Count > 0 || asBooked(SumGroups(g).BookedSum) { // a refused request may name any currency
+			currencies = WithThe(g.Accepted.Sum.Currency, currencies...)
 		}
 	}
 	for _, t := range reserved {
-		currencies = withThe(t.Sum.Currency, currencies...)
+		currencies = WithThe(t.Sum.Currency, currencies...)
 	}
 	if currencies == nil {
-		currencies = withThe(profile.Currency)
+		currencies = WithThe(profile.Currency)
 	}
 	slices.Sort(currencies)
 	for _, currency := range currencies {
 		f := h.figuresIn(v, currency, first, trendDays, days.Groups, today.Groups)
-		h.linkFigures(v, &f, period{first, end.AddDate(0, 0, 1)}, agent)
+		h.linkFigures(v, &f, Period{Start: first, End: end.AddDate(0, 0, 1)}, agent)
 		if i := slices.IndexFunc(reserved, func(t types.Tally) bool { return t.Sum.Currency == currency }); i >= 0 {
 			f.Open = reserved[i]
 		} else if open.Totals.Truncated {
@@ -196,25 +196,25 @@ func (h *homeView) addFigures(v *visit, scope client.Merchant, profile types.Mer
 	return nil
 }
 
-func (h *homeView) figuresIn(v *visit, currency string, first time.Time, count int, days, today []types.StatisticsGroup) dayFigures {
-	var period, day bookedSum
+func (h *homeView) figuresIn(v *Visit, currency string, first time.Time, count int, days, today []types.StatisticsGroup) dayFigures {
+	var period, day BookedSum
 	var refused int64
 	paid := map[string]int64{}
 	for _, g := range days {
 		if g.Booked.Net.Currency == currency {
-			paid[g.Group] = minorOf(g.Booked.Net)
-			period.add(g.Booked)
+			paid[g.Group] = MinorOf(g.Booked.Net)
+			period.Add(g.Booked)
 		}
 	}
 	for _, g := range today {
 		if g.Booked.Net.Currency == currency {
-			day.add(g.Booked)
+			day.Add(g.Booked)
 			refused += g.Refused.Count
 		}
 	}
 	f := dayFigures{
-		Currency: currency, Net: headline{Value: shownIn(day.net, currency), Parts: day.parts(v, currency)}, Payouts: day.payouts,
-		Open: types.Tally{Sum: sumIn(0, currency)}, Refused: headline{Value: showCount(refused)}, Period: headline{Value: shownIn(period.net, currency)},
+		Currency: currency, Net: headline{Value: ShownIn(day.Net, currency), Parts: day.Parts(v, currency)}, Payouts: day.Payouts,
+		Open: types.Tally{Sum: SumIn(0, currency)}, Refused: headline{Value: ShowCount(refused)}, Period: headline{Value: ShownIn(period.Net, currency)},
 	}
 	if !asBooked(period) {
 		return f
@@ -229,8 +229,8 @@ func (h *homeView) figuresIn(v *visit, currency string, first time.Time, count i
 }
 
 // linkFigures lets each figure open the payouts behind it.
-func (h *homeView) linkFigures(v *visit, f *dayFigures, trend period, agent string) {
-	if !v.open(&recordsPage) {
+func (h *homeView) linkFigures(v *Visit, f *dayFigures, trend Period, agent string) {
+	if !v.Open(&RecordsPage) {
 		return
 	}
 	list := func(from, to, name, value string) string {
@@ -238,7 +238,7 @@ func (h *homeView) linkFigures(v *visit, f *dayFigures, trend period, agent stri
 		if agent != "" {
 			q.Set("agent", agent)
 		}
-		return Root + recordsPage.path + "?" + q.Encode()
+		return Root + RecordsPage.Path + "?" + q.Encode()
 	}
 	f.Period.Href = list(trend.From(), trend.To(), "booked", "yes")
 	if h.Today != "" {
@@ -249,17 +249,17 @@ func (h *homeView) linkFigures(v *visit, f *dayFigures, trend period, agent stri
 
 // addTasks lists one merchant's tasks by kind, so that many of one kind hide no other. A single
 // task links to where it is handled.
-func (h *homeView) addTasks(v *visit) error {
-	tasks, err := v.readTasks(withRefusals)
-	all := Root + todoPage.path
+func (h *homeView) addTasks(v *Visit) error {
+	tasks, err := v.ReadTasks(WithRefusals)
+	all := Root + TodoPage.Path
 	if tasks.Unpaid > 0 {
-		h.Attention = append(h.Attention, attentionRow{What: v.say("todo.unpaid"), Href: all + "#unpaid", Tone: "bad", Count: tasks.Unpaid})
+		h.Attention = append(h.Attention, attentionRow{What: v.Say("todo.unpaid"), Href: all + "#unpaid", Tone: "bad", Count: tasks.Unpaid})
 	}
 	for _, t := range tasks.Tasks {
 		if t.Unpaid {
 			continue
 		}
-		task := newTaskRow(v, t)
+		task := NewTaskRow(v, t)
 		if i := slices.IndexFunc(h.Attention, func(r attentionRow) bool { return r.What == task.What }); i >= 0 {
 			row := &h.Attention[i]
 			row.Href, row.Money, row.Count, row.More = all, nil, row.Count+1, tasks.Total > len(tasks.Tasks)
@@ -270,43 +270,43 @@ func (h *homeView) addTasks(v *visit) error {
 		}
 		h.Attention = append(h.Attention, attentionRow{What: task.What, Href: task.Href, Tone: task.Tone, Money: t.Money, Count: 1})
 	}
-	if due := dueMonth(v); due != nil {
+	if due := DueMonth(v); due != nil {
 		h.Attention = append(h.Attention, attentionRow{What: due.What, Href: due.Href, Tone: due.Tone, Count: 1})
 	}
-	if err != nil || !v.oneShop() {
+	if err != nil || !v.OneShop() {
 		return err
 	}
 	return h.addUnassignedBreaks(v) // with one shop there is no page of all merchants to show them
 }
 
-func (h *homeView) addUnassignedBreaks(v *visit) error {
-	if !v.open(&queuesPage) {
+func (h *homeView) addUnassignedBreaks(v *Visit) error {
+	if !v.Open(&QueuesPage) {
 		return nil
 	}
-	unassigned, err := unassignedBreaks(v)
+	unassigned, err := UnassignedBreaks(v)
 	if len(unassigned) > 0 {
-		h.Attention = append(h.Attention, attentionRow{What: v.say("todo.break"), Href: Root + financePage.path, Tone: "bad", Count: len(unassigned)})
+		h.Attention = append(h.Attention, attentionRow{What: v.Say("todo.break"), Href: Root + FinancePage.Path, Tone: "bad", Count: len(unassigned)})
 	}
 	return err
 }
 
-func (h *homeView) addQuota(v *visit) error {
+func (h *homeView) addQuota(v *Visit) error {
 	if !h.Own {
 		return nil
 	}
-	quota, err := v.merchant.Quota(v.Context(), v.caller.Subject)
+	quota, err := v.Merchant.Quota(v.Context(), v.Caller.Subject)
 	if client.IsNotFound(err) {
 		return nil
 	}
-	today := (&agentRow{Quota: &quota}).Today()
+	today := (&AgentRow{Quota: &quota}).Today()
 	h.Quota = &today
 	return err
 }
 
 // addTasksOfAll shows an owner of every shop the tasks of each. Anybody else gets the platform's queues,
 // which lack what only an owner does, such as reviews.
-func (h *homeView) addTasksOfAll(v *visit) error {
-	if !v.ownsEveryShop() {
+func (h *homeView) addTasksOfAll(v *Visit) error {
+	if !v.OwnsEveryShop() {
 		return h.addQueues(v)
 	}
 	if err := h.addOtherShops(v); err != nil {
@@ -316,23 +316,23 @@ func (h *homeView) addTasksOfAll(v *visit) error {
 }
 
 // addOtherShops adds the balances and tasks of the further shops that the person can act in.
-func (h *homeView) addOtherShops(v *visit) error {
-	for _, shop := range v.otherShops() {
-		if shop.role != "" {
+func (h *homeView) addOtherShops(v *Visit) error {
+	for _, shop := range v.OtherShops() {
+		if shop.Role != "" {
 			continue
 		}
-		h.Shops = append(h.Shops, shopBalance{shop.merchant.ID(), shop.shopName(), whyStopped(shop.visit), shop.about.Available})
+		h.Shops = append(h.Shops, shopBalance{shop.Merchant.ID(), shop.ShopName(), whyStopped(shop.Visit), shop.About.Available})
 		var own homeView
-		if err := own.addTasks(shop.visit); err != nil {
+		if err := own.addTasks(shop.Visit); err != nil {
 			return err
 		}
 		for _, row := range own.Attention {
-			row.What = shop.shopName() + " · " + row.What
-			row.Href = withMerchant(row.Href, shop.merchant.ID())
+			row.What = shop.ShopName() + " · " + row.What
+			row.Href = WithMerchant(row.Href, shop.Merchant.ID())
 			h.Attention = append(h.Attention, row)
 		}
 	}
-	h.Unread = unreadShopNotices(v)
+	h.Unread = UnreadShopNotices(v)
 	return nil
 }
 
@@ -340,22 +340,22 @@ func (h *homeView) addOtherShops(v *visit) error {
 const queueCounted = 50
 
 // addQueues counts what waits across all merchants.
-func (h *homeView) addQueues(v *visit) error {
-	if !v.open(&queuesPage) {
+func (h *homeView) addQueues(v *Visit) error {
+	if !v.Open(&QueuesPage) {
 		return nil
 	}
-	for _, kind := range queueKinds {
-		found, err := v.api.Queue(v.Context(), kind, client.Page{Limit: queueCounted})
+	for _, kind := range QueueKinds {
+		found, err := v.API.Queue(v.Context(), kind, client.Page{Limit: queueCounted})
 		if err != nil {
 			return err
 		}
-		task := newTaskRow(v, types.Task{Kind: kind})
-		row := attentionRow{What: task.What, Href: Root + queuesPage.path + "?kind=" + kind, Tone: task.Tone, Count: len(found.Tasks), More: found.Next != ""}
+		task := NewTaskRow(v, types.Task{Kind: kind})
+		row := attentionRow{What: task.What, Href: Root + QueuesPage.Path + "?kind=" + kind, Tone: task.Tone, Count: len(found.Tasks), More: found.Next != ""}
 		if kind == "dispute" {
-			row.Href = Root + casesPath
+			row.Href = Root + CasesPath
 		}
 		if kind == "break" {
-			unassigned, err := unassignedBreaks(v)
+			unassigned, err := UnassignedBreaks(v)
 			if err != nil {
 				return err
 			}
@@ -369,6 +369,6 @@ func (h *homeView) addQueues(v *visit) error {
 }
 
 // isSampleShop reports whether the merchant is the demo's.
-func isSampleShop(v *visit) bool {
-	return v.c.o.Demo != nil && v.about.ID != "" && v.c.o.Demo.Sample == v.about.ID
+func isSampleShop(v *Visit) bool {
+	return v.Console.Options.Demo != nil && v.About.ID != "" && v.Console.Options.Demo.Sample == v.About.ID
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// joinPath is where invitation, reset and set-up links lead.
-const joinPath = "/join"
+// JoinPath is where invitation, reset and set-up links lead.
+const JoinPath = "/join"
 
 type joinView struct {
 	types.Invitation
@@ -26,8 +26,8 @@ type joinView struct {
 // scanners open links before people do.
 func (c *door) join(w http.ResponseWriter, r *http.Request) {
 	// FormValue drops a value that a chat has extended by a semicolon or a percent sign.
-	lang, code := languageOf(r), pasted.Token(cmp.Or(r.FormValue("code"), strings.TrimPrefix(r.URL.RawQuery, "code=")))
-	api, _ := c.clientFor(r, "")
+	lang, code := LanguageOf(r), pasted.Token(cmp.Or(r.FormValue("code"), strings.TrimPrefix(r.URL.RawQuery, "code=")))
+	api, _ := c.ClientFor(r, "")
 	link, err := api.Invitation(r.Context(), code)
 	view := &joinView{Invitation: link, Name: link.User}
 	view.Code = code
@@ -54,37 +54,37 @@ func (c *door) join(w http.ResponseWriter, r *http.Request) {
 	case link.User != "": // a new invitation for an existing login also sets its password
 		title = "join.title.reset"
 	}
-	s := &screenView{
-		Lang: lang, Langs: explain.Langs(), Page: "join", Title: say(lang, title), Here: Root + joinPath + "?" + url.Values{"code": {code}}.Encode(), Content: view,
+	s := &ScreenView{
+		Lang: lang, Langs: explain.Langs(), Page: "join", Title: Say(lang, title), Here: Root + JoinPath + "?" + url.Values{"code": {code}}.Encode(), Content: view,
 	}
 	found := !link.ExpiresAt.IsZero()
-	switch code := problemCode(err); {
+	switch code := ProblemCode(err); {
 	case err == nil:
 	case code == "LINK_INVALID", code == "INVALID_REQUEST" && !found:
-		found, s.Problem = false, &problemBox{Title: say(lang, "join.invalid"), Detail: say(lang, "join.invalid.detail")}
-	case code == "PASSWORD_WEAK", isAbout(err, "body.password"):
-		view.PasswordError = say(lang, "password.weak")
+		found, s.Problem = false, &ProblemBox{Title: Say(lang, "join.invalid"), Detail: Say(lang, "join.invalid.detail")}
+	case code == "PASSWORD_WEAK", IsAbout(err, "body.password"):
+		view.PasswordError = Say(lang, "password.weak")
 	case code == "NAME_TAKEN":
-		view.NameError = say(lang, "join.name.taken")
-	case isAbout(err, "body.name"):
-		view.NameError = say(lang, "join.name.wrong")
+		view.NameError = Say(lang, "join.name.taken")
+	case IsAbout(err, "body.name"):
+		view.NameError = Say(lang, "join.name.wrong")
 	default:
-		s.Problem = (&visit{lang: lang}).problem(err)
+		s.Problem = (&Visit{Lang: lang}).Problem(err)
 	}
 	if view.NameError == "" && !link.SetUp {
-		view.NameHelp = say(lang, "join.name.help")
+		view.NameHelp = Say(lang, "join.name.help")
 	}
 	if view.PasswordError == "" {
-		view.PasswordHelp = say(lang, "password.help")
+		view.PasswordHelp = Say(lang, "password.help")
 	}
 	if !found {
 		s.Content = (*joinView)(nil)
 	}
-	c.write(w, r, statusOf(err), s)
+	c.Write(w, r, StatusOf(err), s)
 }
 
-// isAbout reports whether err is the API's validation error for a location.
-func isAbout(err error, location string) bool {
+// IsAbout reports whether err is the API's validation error for a location.
+func IsAbout(err error, location string) bool {
 	p, ok := errors.AsType[*types.Problem](err)
 	return ok && len(p.Errors) > 0 && p.Errors[0].Location == location
 }

@@ -25,36 +25,36 @@ import (
 // Confirmation pages and forms that are shown again fit the window and pass axe. The
 // approver sees the masked account.
 func TestConfirmationLook(t *testing.T) {
-	s := newFormSite(t, busyShop)
+	s := NewFormSite(t, BusyShop)
 	toFriend, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{
 		Money: apitest.CNY("5.00"), Reason: "shipping", OrderNo: "o1", Payee: "bank:6222021111229876, Fu Friend",
 	})
-	s.must(nil, err)
-	b := newChrome(t, s.site).tab(look{desk, "zh-Hans", false, true})
-	for _, width := range []int64{desk, phone} {
-		b.turn(look{width, "zh-Hans", width == phone, true})
-		b.as("platform")
-		b.open("/console/records/" + s.payouts[4] + "?merchant=m1")
-		b.choose(`#more-actions > summary`)
-		b.choose(`#tell summary`)
-		b.fill("evidence", "ticket 2026-117")
-		b.press(`button[value="failed"]`)
-		b.sound("confirm-failed")
+	s.Must(nil, err)
+	b := NewChrome(t, s.Site).Tab(Look{Width: Desk, Lang: "zh-Hans", Dark: false, Script: true})
+	for _, width := range []int64{Desk, Phone} {
+		b.Turn(Look{Width: width, Lang: "zh-Hans", Dark: width == Phone, Script: true})
+		b.As("platform")
+		b.Open("/console/records/" + s.Payouts[4] + "?merchant=m1")
+		b.Choose(`#more-actions > summary`)
+		b.Choose(`#tell summary`)
+		b.Fill("evidence", "ticket 2026-117")
+		b.Press(`button[value="failed"]`)
+		b.Sound("confirm-failed")
 
-		b.as("owner")
-		b.open("/console/records/" + toFriend.Value.PayoutNo)
-		b.press(`button[value="approve"]`)
-		b.sees("银行卡 ****9876")
-		b.has("dd .badge.wait") // it is not the order's account
-		b.sound("confirm-approve")
+		b.As("owner")
+		b.Open("/console/records/" + toFriend.Value.PayoutNo)
+		b.Press(`button[value="approve"]`)
+		b.Sees("银行卡 ****9876")
+		b.Has("dd .badge.wait") // it is not the order's account
+		b.Sound("confirm-approve")
 
-		b.open("/console/team/amy")
-		b.fill("count", "0")
-		b.press(`button[value="quota"]`)
-		b.sound("quota-zero")
-		b.open(s.batches[0])
-		b.sees("¥43.00") // what the code pays
-		b.sound("batch-code")
+		b.Open("/console/team/amy")
+		b.Fill("count", "0")
+		b.Press(`button[value="quota"]`)
+		b.Sound("quota-zero")
+		b.Open(s.Batches[0])
+		b.Sees("¥43.00") // what the code pays
+		b.Sound("batch-code")
 	}
 }
 
@@ -64,14 +64,14 @@ func TestLookOfUploads(t *testing.T) {
 		t.Skip("long: drives a browser")
 	}
 	roundrobin.Skip(t, "layout does not depend on the node, and checking it takes long")
-	s := newSite(t)
-	no := s.pay("o1", "12.30")
-	b := newChrome(t, s).tab(look{phone, "zh-Hans", false, true})
-	b.as("platform")
+	s := NewSite(t)
+	no := s.Pay("o1", "12.30")
+	b := NewChrome(t, s).Tab(Look{Width: Phone, Lang: "zh-Hans", Dark: false, Script: true})
+	b.As("platform")
 	check := func(name string) {
-		for _, width := range []int64{phone, desk} {
-			b.turn(look{width, "zh-Hans", false, true})
-			b.sound(name)
+		for _, width := range []int64{Phone, Desk} {
+			b.Turn(Look{Width: width, Lang: "zh-Hans", Dark: false, Script: true})
+			b.Sound(name)
 		}
 	}
 	upload := func(path, text string) {
@@ -79,27 +79,27 @@ func TestLookOfUploads(t *testing.T) {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		b.open(Root + path + "?merchant=m1")
-		b.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{name}))
-		b.press("button[value=preview]")
+		b.Open(Root + path + "?merchant=m1")
+		b.Run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{name}))
+		b.Press("button[value=preview]")
 	}
-	upload(ordersPath, "单号,金额\nA,1.00\n")
+	upload(OrdersPath, "单号,金额\nA,1.00\n")
 	check("upload-mapping")
-	upload(ordersPath, "订单编号,买家会员名,买家实际支付金额,退款金额,订单状态,订单创建时间\no1,晴天小铺,280.00,20.00,交易成功,2026-11-01 09:30:12\n"+
+	upload(OrdersPath, "订单编号,买家会员名,买家实际支付金额,退款金额,订单状态,订单创建时间\no1,晴天小铺,280.00,20.00,交易成功,2026-11-01 09:30:12\n"+
 		"2312011234567890123,t**,1288.50,0,交易成功,2026-11-02 10:00:00\n")
 	check("upload-preview")
-	b.press("button[value=import]")
+	b.Press("button[value=import]")
 	check("upload-done")
 	upload("/upload/statement", "交易日期,摘要,借方发生额,贷方发生额,余额\n"+clocktest.Now().UTC().Format(time.DateOnly)+","+no+",13.20,,986.80\n")
 	check("statement-preview")
-	b.press("button[value=import]")
-	b.open(Root + "/finance")
-	b.press("#close button")
-	b.press("button[name=confirmation]")
+	b.Press("button[value=import]")
+	b.Open(Root + "/finance")
+	b.Press("#close button")
+	b.Press("button[name=confirmation]")
 	check("finance-busy")
-	b.as("owner")
+	b.As("owner")
 	for name, path := range map[string]string{"orders-busy": "/orders", "order-busy": "/orders/o1"} {
-		b.open(Root + path)
+		b.Open(Root + path)
 		check(name)
 	}
 }
@@ -108,29 +108,29 @@ func TestRecordsFitALaptop(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	s := newSite(t)
+	s := NewSite(t)
 	for i := range 14 {
 		order := fmt.Sprintf("260302-39184726501%02d", i)
 		if err := s.Orders(t.Context(), order); err != nil {
 			t.Fatal(err)
 		}
-		s.pay(order, "12.30")
+		s.Pay(order, "12.30")
 	}
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
-	b.as("owner")
+	b := NewChrome(t, s).Tab(Look{Width: Desk, Lang: "en", Dark: false, Script: true})
+	b.As("owner")
 	for _, lang := range explain.Langs() {
-		for _, width := range []int64{desk, phone} {
-			b.turn(look{width, string(lang), false, true})
-			if width == desk {
-				emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: desk, Height: 800, DeviceScaleFactor: 1})
+		for _, width := range []int64{Desk, Phone} {
+			b.Turn(Look{Width: width, Lang: string(lang), Dark: false, Script: true})
+			if width == Desk {
+				Emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: Desk, Height: 800, DeviceScaleFactor: 1})
 			}
-			b.open("/console/records")
-			b.fits("records")
-			if broken := ask[[]string](b, brokenNumbers); len(broken) > 0 {
+			b.Open("/console/records")
+			b.Fits("records")
+			if broken := Ask[[]string](b, brokenNumbers); len(broken) > 0 {
 				t.Errorf("at %d in %s, these are broken: %q", width, lang, broken)
 			}
-			rows := ask[int](b, `[...document.querySelectorAll('.payouts tbody tr')].filter((row) => row.getBoundingClientRect().bottom <= innerHeight).length`)
-			if width == desk && rows < 12 {
+			rows := Ask[int](b, `[...document.querySelectorAll('.payouts tbody tr')].filter((row) => row.getBoundingClientRect().bottom <= innerHeight).length`)
+			if width == Desk && rows < 12 {
 				t.Errorf("%d rows are visible in %s, want at least 12", rows, lang)
 			}
 		}
@@ -142,36 +142,36 @@ func TestReportInBrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	s, _, _, _ := reportSite(t)
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
-	b.as("owner")
-	for i, job := range []struct{ by, want string }{{"month", "2.00%"}, {"item", teapot}, {"customer", "¥22.00"}, {"rule", "¥999.00"}} {
-		b.turn(look{[]int64{desk, phone}[i%2], []string{"en", "zh-Hans"}[i/2], i%3 == 0, true})
-		b.open(Root + "/home")
-		b.press(".to-report")
-		b.press(".segments a:nth-child(6)")
-		b.press(`#groups .tabs a[href*="by=` + job.by + `"]`)
-		if got := ask[string](b, `document.querySelector("#groups tbody tr").innerText`); !strings.Contains(got, job.want) {
+	s, _, _, _ := ReportSite(t)
+	b := NewChrome(t, s).Tab(Look{Width: Desk, Lang: "en", Dark: false, Script: true})
+	b.As("owner")
+	for i, job := range []struct{ by, want string }{{"month", "2.00%"}, {"item", Teapot}, {"customer", "¥22.00"}, {"rule", "¥999.00"}} {
+		b.Turn(Look{Width: []int64{Desk, Phone}[i%2], Lang: []string{"en", "zh-Hans"}[i/2], Dark: i%3 == 0, Script: true})
+		b.Open(Root + "/home")
+		b.Press(".to-report")
+		b.Press(".segments a:nth-child(6)")
+		b.Press(`#groups .tabs a[href*="by=` + job.by + `"]`)
+		if got := Ask[string](b, `document.querySelector("#groups tbody tr").innerText`); !strings.Contains(got, job.want) {
 			t.Errorf("by %s, the first row is %q", job.by, got)
 		}
-		b.sound("report-" + job.by)
-		b.press("#groups tbody th a")
-		b.sound("records-of-" + job.by)
+		b.Sound("report-" + job.by)
+		b.Press("#groups tbody th a")
+		b.Sound("records-of-" + job.by)
 	}
 }
 
 // On paper the report is one page, with its tables and without the menu.
 func TestReportPrints(t *testing.T) {
-	s := newSite(t)
-	s.pay("o1", "7.50")
-	s.pay("o2", "7.50")
-	last, err := s.As(apitest.Owner).Merchant("m1").Payout(t.Context(), s.pay("o3", "7.50"))
+	s := NewSite(t)
+	s.Pay("o1", "7.50")
+	s.Pay("o2", "7.50")
+	last, err := s.As(apitest.Owner).Merchant("m1").Payout(t.Context(), s.Pay("o3", "7.50"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
-	b.as("owner")
-	b.open("/console/report?month=" + monthOf(*last.RequestedAt))
+	b := NewChrome(t, s).Tab(Look{Width: Desk, Lang: "en", Dark: false, Script: true})
+	b.As("owner")
+	b.Open("/console/report?month=" + MonthOf(*last.RequestedAt))
 	yes := true
 	printed, err := chromedp.Call(b, paper.PrintToPDF, paper.PrintToPDFParams{PreferCSSPageSize: &yes, PaperWidth: 8.27, PaperHeight: 11.69})
 	if err != nil {
@@ -180,8 +180,8 @@ func TestReportPrints(t *testing.T) {
 	if pages := len(regexp.MustCompile(`/Type\s*/Page\b`).FindAll(printed.Data, -1)); pages != 1 {
 		t.Errorf("a PDF of %d pages, %d bytes", pages, len(printed.Data))
 	}
-	emulate(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
-	if text := ask[string](b, `document.body.innerText`); !strings.Contains(text, english("report.outcome.accepted")) || strings.Contains(text, english("shell.logout")) || strings.Contains(text, english("format.xlsx")) {
+	Emulate(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	if text := Ask[string](b, `document.body.innerText`); !strings.Contains(text, English("report.outcome.accepted")) || strings.Contains(text, English("shell.logout")) || strings.Contains(text, English("format.xlsx")) {
 		t.Errorf("on paper is:\n%s", text)
 	}
 }

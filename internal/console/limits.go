@@ -17,35 +17,35 @@ import (
 
 // limitsHandler shows a shop's people the policy that applies to them. An administrator gets the
 // policy's own page, which has the forms.
-var limitsHandler = handler{
-	of: &limitsPage,
-	get: func(v *visit) (any, error) {
+var limitsHandler = Handler{
+	Of: &LimitsPage,
+	Get: func(v *Visit) (any, error) {
 		_, err := adoptedPolicy(v)
 		switch {
-		case client.IsNotFound(err) && v.can("publish-policy"):
-			return redirect(Root + policiesPage.path), nil
+		case client.IsNotFound(err) && v.Can("publish-policy"):
+			return Redirect(Root + PoliciesPage.Path), nil
 		case err != nil:
 			return nil, err
-		case v.can("publish-policy"):
-			return redirect(policiesPath + escape(v.about.Profile.Policy)), nil
+		case v.Can("publish-policy"):
+			return Redirect(PoliciesPath + Escape(v.About.Profile.Policy)), nil
 		}
-		next, err := v.nextPolicy()
+		next, err := v.NextPolicy()
 		if err != nil {
 			return nil, err
 		}
-		labels := func(line keyValue) bool { return line.Key == "reason_labels" } // the lists of reasons show them
-		return &limitsView{newLimitsForm(v, next).Groups(), slices.DeleteFunc(values(v, next), labels)}, nil
+		labels := func(line KeyValue) bool { return line.Key == "reason_labels" } // the lists of reasons show them
+		return &limitsView{newLimitsForm(v, next).Groups(), slices.DeleteFunc(Values(v, next), labels)}, nil
 	},
 }
 
 type limitsView struct {
 	Groups []limitGroup
-	All    []keyValue
+	All    []KeyValue
 }
 
 // limitsForm edits the main limits of a policy without YAML, in the template "limits".
 type limitsForm struct {
-	Form   *form
+	Form   *Form
 	Fields []limitField
 	Firm   bool // no approval exceeds amount_max
 }
@@ -80,40 +80,40 @@ func (f *limitsForm) Groups() []limitGroup {
 }
 
 // aroundField splits a message at its {field}, so that each language has its own word order.
-func aroundField(v *visit, name string, pairs ...any) (before, after string) {
+func aroundField(v *Visit, name string, pairs ...any) (before, after string) {
 	const marker = "\x00"
-	before, after, _ = strings.Cut(v.say(name, append(pairs, "field", marker)...), marker)
+	before, after, _ = strings.Cut(v.Say(name, append(pairs, "field", marker)...), marker)
 	return before, after
 }
 
 // exemptionLimits lists when a payout within the SMS exemption needs a code all the same.
-func exemptionLimits(v *visit, p *domain.Policy) (all []string) {
+func exemptionLimits(v *Visit, p *domain.Policy) (all []string) {
 	if p.PayeeNotOnOrder == domain.PayeeRequireApproval {
-		all = append(all, v.say("team.exemption.except.typed"))
+		all = append(all, v.Say("team.exemption.except.typed"))
 	}
 	if p.SMSExemptDailyCount > 0 {
-		all = append(all, v.say("team.exemption.except.count", "count", p.SMSExemptDailyCount))
+		all = append(all, v.Say("team.exemption.except.count", "count", p.SMSExemptDailyCount))
 	}
 	if p.SMSExemptDailyAmount != nil {
-		all = append(all, v.say("team.exemption.except.amount", "amount", amounts(p.SMSExemptDailyAmount.String())))
+		all = append(all, v.Say("team.exemption.except.amount", "amount", Amounts(p.SMSExemptDailyAmount.String())))
 	}
 	if p.SMSExemptPhoneHours > 0 {
-		all = append(all, v.say("team.exemption.except.phone", "hours", p.SMSExemptPhoneHours))
+		all = append(all, v.Say("team.exemption.except.phone", "hours", p.SMSExemptPhoneHours))
 	}
-	return append(all, v.say("team.exemption.except.approval"))
+	return append(all, v.Say("team.exemption.except.approval"))
 }
 
 const reviewKey = "payee_review_max"
 
 // currencyOf is the currency of a policy's amounts or, if it has none yet, that of its shops.
-func currencyOf(v *visit, p *domain.Policy) domain.Currency {
+func currencyOf(v *Visit, p *domain.Policy) domain.Currency {
 	return cmp.Or(p.Currency(), shopCurrency(v, v.PathValue("policy")))
 }
 
 // shopCurrency prefers a shop that names the policy to the page's shop, and that to any other.
-func shopCurrency(v *visit, policy string) domain.Currency {
-	currency := v.about.Profile.Currency
-	for _, shop := range v.shops {
+func shopCurrency(v *Visit, policy string) domain.Currency {
+	currency := v.About.Profile.Currency
+	for _, shop := range v.Shops {
 		if shop.Policy == policy {
 			return domain.Currency(shop.Available.Currency)
 		}
@@ -122,14 +122,14 @@ func shopCurrency(v *visit, policy string) domain.Currency {
 	return domain.Currency(cmp.Or(currency, "CNY"))
 }
 
-func newLimitsForm(v *visit, p *domain.Policy) *limitsForm {
-	return &limitsForm{Form: v.newForm(), Fields: limitFields(v, p), Firm: !policy.KeyNamed("amount_max").Approvable(p)}
+func newLimitsForm(v *Visit, p *domain.Policy) *limitsForm {
+	return &limitsForm{Form: v.NewForm(), Fields: limitFields(v, p), Firm: !policy.KeyNamed("amount_max").Approvable(p)}
 }
 
-func limitFields(v *visit, p *domain.Policy) (all []limitField) {
-	sign := signOf(&types.Money{Currency: string(currencyOf(v, p))})
+func limitFields(v *Visit, p *domain.Policy) (all []limitField) {
+	sign := SignOf(&types.Money{Currency: string(currencyOf(v, p))})
 	for _, k := range policy.MainLimits(p) {
-		field := limitField{Name: k.Name, Mode: "decimal", Placeholder: v.say("quota.unlimited")}
+		field := limitField{Name: k.Name, Mode: "decimal", Placeholder: v.Say("quota.unlimited")}
 		field.Before, field.After = aroundField(v, "limits."+k.Name, "days", k.Days(p))
 		field.group, field.rare = "refused", k.Console.Rare
 		if k.Console.Ceiling {
@@ -137,11 +137,11 @@ func limitFields(v *visit, p *domain.Policy) (all []limitField) {
 		} else if k.Approvable(p) || k.Console.Threshold {
 			field.group = "approval"
 		}
-		if help := "limits." + k.Name + ".help"; hasText(help) {
-			field.Help = v.say(help)
+		if help := "limits." + k.Name + ".help"; HasText(help) {
+			field.Help = v.Say(help)
 		}
 		if k.AbsentIsTightest {
-			field.Placeholder = v.say("limits.off")
+			field.Placeholder = v.Say("limits.off")
 		}
 		switch value := k.Field(p).(type) {
 		case **domain.Money:
@@ -167,17 +167,17 @@ func limitFields(v *visit, p *domain.Policy) (all []limitField) {
 const allowanceKey = "allowance_amount"
 
 // allowanceField differs from the limits: left empty, it allows less.
-func allowanceField(v *visit, p *domain.Policy, sign string) limitField {
+func allowanceField(v *Visit, p *domain.Policy, sign string) limitField {
 	reason := cmp.Or(p.AllowanceReason, domain.ReasonReturnShipping)
-	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.say("limits.off"), group: "refused"}
-	field.Before, field.After = aroundField(v, "limits.allowance_amount", "reason", reasonLabel(v.lang, reason, p.ReasonLabels[reason]))
+	field := limitField{Name: allowanceKey, Mode: "decimal", Prefix: sign, Placeholder: v.Say("limits.off"), group: "refused"}
+	field.Before, field.After = aroundField(v, "limits.allowance_amount", "reason", ReasonLabel(v.Lang, reason, p.ReasonLabels[reason]))
 	if p.AllowanceAmount == nil {
 		usual := domain.DefaultPolicy(currencyOf(v, p)).AllowanceAmount
-		field.Help = v.say("limits.allowance_amount.off", "amount", strings.TrimSuffix(usual.Amount(), ".00"))
+		field.Help = v.Say("limits.allowance_amount.off", "amount", strings.TrimSuffix(usual.Amount(), ".00"))
 		return field
 	}
 	field.Value = strings.TrimSuffix(p.AllowanceAmount.Amount(), ".00")
-	field.Help = v.say("limits.allowance_amount.help")
+	field.Help = v.Say("limits.allowance_amount.help")
 	return field
 }
 
@@ -189,7 +189,7 @@ func setLimit(p *domain.Policy, k policy.Key, text string, currency domain.Curre
 		if text == "" {
 			return true
 		}
-		a, err := typedAmount(text, currency)
+		a, err := TypedAmount(text, currency)
 		m, invalid := domain.ParseMoney(a.Text, currency)
 		*value = &m
 		return err == nil && invalid == nil && !a.Negative && m.Minor > 0
@@ -210,24 +210,24 @@ func setLimit(p *domain.Policy, k policy.Key, text string, currency domain.Curre
 }
 
 // setLimits puts the limits that were entered into p. Those that the form lacks stay as they are.
-func setLimits(v *visit, p *domain.Policy) error {
+func setLimits(v *Visit, p *domain.Policy) error {
 	currency := currencyOf(v, p)
 	for _, k := range append(policy.MainLimits(p), policy.KeyNamed(allowanceKey)) {
 		if !v.PostForm.Has(k.Name) {
 			continue
 		}
-		valid := setLimit(p, k, pasted.Number(v.text(k.Name)), currency)
+		valid := setLimit(p, k, pasted.Number(v.Text(k.Name)), currency)
 		switch {
 		case valid:
 		case k.AbsentIsTightest: // an empty field does not mean "no limit"
-			return v.wrongField(k.Name, "pay.amount.positive")
+			return v.WrongField(k.Name, "pay.amount.positive")
 		default:
-			return v.wrongField(k.Name, "limits.wrong")
+			return v.WrongField(k.Name, "limits.wrong")
 		}
 	}
 	defaults.SetAllowance(p, p.AllowanceAmount)
 	if v.PostForm.Has("amount_max") {
-		p.ApprovalRules = setMember(p.ApprovalRules, domain.RuleAmountAboveMax, v.text("firm") == "")
+		p.ApprovalRules = SetMember(p.ApprovalRules, domain.RuleAmountAboveMax, v.Text("firm") == "")
 	}
 	p.CustomerCountDays = policy.KeyNamed("customer_count_max").Days(p)
 	if p.CustomerCountMax == 0 {
@@ -236,15 +236,15 @@ func setLimits(v *visit, p *domain.Policy) error {
 	return checkLimits(v, p)
 }
 
-func checkLimits(v *visit, p *domain.Policy) error {
+func checkLimits(v *Visit, p *domain.Policy) error {
 	if p.ApprovalPercent == nil && p.ApprovalFloor != nil {
-		return v.wrongField("approval_floor", "limits.floor.alone")
+		return v.WrongField("approval_floor", "limits.floor.alone")
 	}
 	if p.PayeeReviewMax != nil && p.PayeeCustomersMax == 0 {
-		return v.wrongField("payee_customers_max", "limits.review.alone")
+		return v.WrongField("payee_customers_max", "limits.review.alone")
 	}
 	if invalid, ok := errors.AsType[*domain.Invalid](p.Validate()); ok {
-		return v.wrongField(strings.Replace(invalid.Field, "amount_min", "amount_max", 1), "limits.range")
+		return v.WrongField(strings.Replace(invalid.Field, "amount_min", "amount_max", 1), "limits.range")
 	}
 	return nil
 }

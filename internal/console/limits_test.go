@@ -10,10 +10,10 @@ import (
 func TestMainLimitsHaveTheirMessages(t *testing.T) {
 	t.Parallel()
 	for _, k := range policy.Keys() {
-		if k.Console.Line > 0 && !hasText("limits."+k.Name) {
+		if k.Console.Line > 0 && !HasText("limits."+k.Name) {
 			t.Errorf("there is no message limits.%s", k.Name)
 		}
-		if k.Console.CapsPayout && !hasText("team.tighter."+k.Name) {
+		if k.Console.CapsPayout && !HasText("team.tighter."+k.Name) {
 			t.Errorf("there is no message team.tighter.%s", k.Name)
 		}
 	}

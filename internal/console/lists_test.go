@@ -22,22 +22,22 @@ const brokenNumbers = `[...document.querySelectorAll('.payouts tbody :is(.no a, 
 
 func TestWalletHasOneRowForAPayout(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"}) // stays held
-	no := s.pay("o1", "20.00")
-	b := s.upToDate(apitest.Owner)
+	s := NewSite(t)
+	s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"}) // stays held
+	no := s.Pay("o1", "20.00")
+	b := s.UpToDate(apitest.Owner)
 	for address, want := range map[string][]string{
 		"/console/wallet":            {"−¥20.00", "¥980.00", "+¥1,000.00", "¥1,000.00"},
 		"/console/wallet?kind=holds": {"−¥20.00", "¥975.00", "−¥5.00", "¥995.00"},
 	} {
-		page := b.get(address)
+		page := b.Get(address)
 		var got []string
-		for word := range strings.FieldsSeq(textAt(t, page, "entries")) {
+		for word := range strings.FieldsSeq(TextAt(t, page, "entries")) {
 			if strings.Contains(word, "¥") {
 				got = append(got, word)
 			}
 		}
-		if diff := cmp.Diff(want, got[max(len(got)-len(want), 0):]); diff != "" || strings.Count(page.html, `href="/console/records/`+no) != 1 {
+		if diff := cmp.Diff(want, got[max(len(got)-len(want), 0):]); diff != "" || strings.Count(page.HTML, `href="/console/records/`+no) != 1 {
 			t.Errorf("%s: want one row for the payout, and these amounts and balances: %s", address, diff)
 		}
 	}
@@ -45,34 +45,34 @@ func TestWalletHasOneRowForAPayout(t *testing.T) {
 
 func TestEmptyListsOfferTheNextStep(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	button := func(href string) string { return `<p><a class="button main" href="` + href }
-	s.as(apitest.Owner).get("/console/records").has(t, button("/console/pay"))
-	s.as(apitest.Owner).get("/console/records?search=nothing").has(t, button("/console/records"))
-	s.as(apitest.Owner).get("/console/wallet?kind=out").has(t, button("/console/wallet"))
-	s.as(apitest.Platform).get("/console/finance?merchant=m1").has(t, button("/console/upload/statement"))
-	if strings.Contains(s.as(apitest.Auditor).get("/console/records?merchant=m1").html, button("/console/pay")) {
+	s.BrowserAs(apitest.Owner).Get("/console/records").Has(t, button("/console/pay"))
+	s.BrowserAs(apitest.Owner).Get("/console/records?search=nothing").Has(t, button("/console/records"))
+	s.BrowserAs(apitest.Owner).Get("/console/wallet?kind=out").Has(t, button("/console/wallet"))
+	s.BrowserAs(apitest.Platform).Get("/console/finance?merchant=m1").Has(t, button("/console/upload/statement"))
+	if strings.Contains(s.BrowserAs(apitest.Auditor).Get("/console/records?merchant=m1").HTML, button("/console/pay")) {
 		t.Error("an auditor is offered a payout")
 	}
 }
 
 func TestOwnerRevealsTheCustomer(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	const account = "buyer-o1"
-	at := "/console/records/" + s.pay("o1", "12.30")
-	owner, agent := s.as(apitest.Owner), s.as(apitest.Agent)
-	for what, page := range map[string]shown{
-		"the record": owner.get(at), "no reason": owner.act(at, "reveal", "purpose", " "), "an agent": agent.act(at, "reveal", "purpose", "curious"),
+	at := "/console/records/" + s.Pay("o1", "12.30")
+	owner, agent := s.BrowserAs(apitest.Owner), s.BrowserAs(apitest.Agent)
+	for what, page := range map[string]Shown{
+		"the record": owner.Get(at), "no reason": owner.Act(at, "reveal", "purpose", " "), "an agent": agent.Act(at, "reveal", "purpose", "curious"),
 	} {
-		if strings.Contains(page.html, account) {
+		if strings.Contains(page.HTML, account) {
 			t.Errorf("%s: the account is shown", what)
 		}
 	}
-	if !strings.Contains(owner.get(at).html, `value="reveal"`) || strings.Contains(agent.get(at).html, `value="reveal"`) {
+	if !strings.Contains(owner.Get(at).HTML, `value="reveal"`) || strings.Contains(agent.Get(at).HTML, `value="reveal"`) {
 		t.Error("want the form for the owner alone")
 	}
-	if got := textAt(t, owner.act(at, "reveal", "purpose", "call back"), "revealed"); !strings.Contains(got, account) {
+	if got := TextAt(t, owner.Act(at, "reveal", "purpose", "call back"), "revealed"); !strings.Contains(got, account) {
 		t.Errorf("the reveal shows %q", got)
 	}
 	var recorded []string
@@ -91,25 +91,25 @@ func TestOwnerRevealsTheCustomer(t *testing.T) {
 
 func TestInvitationAtTheEndOfASentence(t *testing.T) {
 	t.Parallel()
-	s := newSiteWith(t, nil, nil)
+	s := NewSiteWith(t, nil, nil)
 	path, err := s.World.Server.SetUpPath(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, tail := range []string{".", ")", ";", "%20", "%E3%80%82", strings.Repeat("%E8%AF%B7", 70)} {
-		if page := s.browser().get(path + tail); page.status != http.StatusOK {
-			t.Errorf("with %q: status %d", tail, page.status)
+		if page := s.Browser().Get(path + tail); page.Status != http.StatusOK {
+			t.Errorf("with %q: status %d", tail, page.Status)
 		}
 	}
-	if _, page := s.join(path+".", "wang"); strings.HasPrefix(page.at, "/console/join") {
-		t.Errorf("the invitation is not accepted: %s", page.html)
+	if _, page := s.Join(path+".", "wang"); strings.HasPrefix(page.At, "/console/join") {
+		t.Errorf("the invitation is not accepted: %s", page.HTML)
 	}
 }
 
 func TestReasonsHaveEverydayWords(t *testing.T) {
 	t.Parallel()
 	for label, want := range map[string]string{"": "Promotion", "活动补偿": "Promotion", "Activity compensation": "Promotion", "Lucky draw": "Lucky draw"} {
-		if got := reasonLabel(explain.English, "activity", label); got != want {
+		if got := ReasonLabel(explain.English, "activity", label); got != want {
 			t.Errorf("the policy's label %q is shown as %q, want %q", label, got, want)
 		}
 	}
@@ -117,10 +117,10 @@ func TestReasonsHaveEverydayWords(t *testing.T) {
 
 func TestWalletNamesTheOrder(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.pay("o1", "20.00")
-	s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"})
-	s.upToDate(apitest.Owner).get("/console/wallet?kind=holds").has(t, ">o1 · ", ">o2 · "+reasonLabel("en", "other", ""))
+	s := NewSite(t)
+	no := s.Pay("o1", "20.00")
+	s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"})
+	s.UpToDate(apitest.Owner).Get("/console/wallet?kind=holds").Has(t, ">o1 · ", ">o2 · "+ReasonLabel("en", "other", ""))
 	page, err := s.As(apitest.Owner).Merchant("m1").PayoutsPage(t.Context(), client.PayoutFilter{PayoutNos: []string{no}}, client.Page{})
 	if err != nil || len(page.Payouts) != 1 || page.Payouts[0].PayoutNo != no {
 		t.Errorf("the filter gives %v, %v", page.Payouts, err)

@@ -13,13 +13,13 @@ import (
 	"github.com/amends-ledger/amends/internal/network/inprocess"
 )
 
-// liveWrite bounds one write to a page that takes nothing.
-const liveWrite = 10 * time.Second
+// LiveWrite bounds one write to a page that takes nothing.
+const LiveWrite = 10 * time.Second
 
-// live tells an open page that something changed: the API's own feed, for as long as it
+// Live tells an open page that something changed: the API's own feed, for as long as it
 // lets this person have it. The page then asks for itself again.
-func (c *Console) live(w http.ResponseWriter, r *http.Request) {
-	token := tokenOf(r)
+func (c *Console) Live(w http.ResponseWriter, r *http.Request) {
+	token := TokenOf(r)
 	if token == "" {
 		w.WriteHeader(http.StatusUnauthorized)
 		return
@@ -42,7 +42,7 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 	} else {
 		ask.Header.Set("Ledger-Epoch", "current") // the page has just been given its position
 	}
-	answer, err := (&inprocess.Transport{Handler: c.o.API, Remote: r.RemoteAddr, Log: c.o.Log}).RoundTrip(ask)
+	answer, err := (&inprocess.Transport{Handler: c.Options.API, Remote: r.RemoteAddr, Log: c.Options.Log}).RoundTrip(ask)
 	if err != nil {
 		return // who asked is gone
 	}
@@ -66,7 +66,7 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 		if bytes.HasPrefix(line, []byte("event:")) {
 			continue // one name for all, so that the script need not know each
 		}
-		if err := ctl.SetWriteDeadline(time.Now().Add(liveWrite)); err != nil && !errors.Is(err, http.ErrNotSupported) {
+		if err := ctl.SetWriteDeadline(time.Now().Add(LiveWrite)); err != nil && !errors.Is(err, http.ErrNotSupported) {
 			return
 		}
 		if _, err := w.Write(line); err != nil {
@@ -80,8 +80,8 @@ func (c *Console) live(w http.ResponseWriter, r *http.Request) {
 
 // staysLive reports whether a refresh would show the same page. After most forms it would not, but a
 // code page that has refused a code still has to show what the next one does.
-func (v *visit) staysLive(name string) bool {
+func (v *Visit) staysLive(name string) bool {
 	isPayout := name == "record" || name == "batch"
-	showsItAgain := isPayout && slices.Contains([]string{"show", "confirm", "resend"}, v.action())
-	return v.Method != http.MethodPost || v.isForwarded() || showsItAgain
+	showsItAgain := isPayout && slices.Contains([]string{"show", "confirm", "resend"}, v.Action())
+	return v.Method != http.MethodPost || v.IsForwarded() || showsItAgain
 }

@@ -11,46 +11,46 @@ import (
 )
 
 func TestCodePageFollowsWhileItsCodeIsTyped(t *testing.T) {
-	s := newClearingSite(t)
-	s.recheckOrders()
-	s.publish(func(p *domain.Policy) { p.DuplicateMinutes, p.CodeBeforeApproval = 30, true })
-	b := newChrome(t, s.site).tab(look{phone, "en", false, true})
-	b.open(Root + "/login")
-	b.logInAs("amy")
+	s := NewClearingSite(t)
+	s.RecheckOrders()
+	s.Publish(func(p *domain.Policy) { p.DuplicateMinutes, p.CodeBeforeApproval = 30, true })
+	b := NewChrome(t, s.Site).Tab(Look{Width: Phone, Lang: "en", Dark: false, Script: true})
+	b.Open(Root + "/login")
+	b.LogInAs("amy")
 	for order, afterWrongCode := range map[string]bool{"o1": false, "o2": true} {
-		no := payoutAt(s.amy.askFor(order, "12.30"))
+		no := PayoutAt(s.Amy.AskFor(order, "12.30"))
 		code, err := s.Code(t.Context(), no)
-		s.must(nil, err)
-		b.open(payoutAddress(no))
+		s.Must(nil, err)
+		b.Open(PayoutAddress(no))
 		if afterWrongCode {
-			b.fill("code", "0"+code)
-			b.press(`[value=confirm]`)
+			b.Fill("code", "0"+code)
+			b.Press(`[value=confirm]`)
 		}
-		b.fill("code", code[:3])
+		b.Fill("code", code[:3])
 
-		s.wang.pressOn(s.wang.get(Root+"/paid-elsewhere?order="+order), "record", "amount", "12.30", "reason", "shipping", "note", "red packet")
-		b.sees("red packet")
-		b.sees(english("payment.effect.approval", "amount", "¥12.30"))
-		b.sees(english("payment.confirm.approval"))
-		b.run(chromedp.KeyEvent(code[3:])) // the field still has the focus
-		b.press(`[value=confirm]`)
-		s.awaitStatus(no, "AWAITING_APPROVAL")
+		s.Wang.PressOn(s.Wang.Get(Root+"/paid-elsewhere?order="+order), "record", "amount", "12.30", "reason", "shipping", "note", "red packet")
+		b.Sees("red packet")
+		b.Sees(English("payment.effect.approval", "amount", "¥12.30"))
+		b.Sees(English("payment.confirm.approval"))
+		b.Run(chromedp.KeyEvent(code[3:])) // the field still has the focus
+		b.Press(`[value=confirm]`)
+		s.AwaitStatus(no, "AWAITING_APPROVAL")
 	}
 }
 
 // Every row has a field of the same name.
 func TestToDoFollowsWhileAReasonIsTyped(t *testing.T) {
-	s := newFormSite(t, openShop)
-	gone, stays := s.request("150.00", "AWAITING_APPROVAL"), s.request("160.00", "AWAITING_APPROVAL")
-	b := newChrome(t, s.site).tab(look{desk, "en", false, true})
-	b.as("owner")
-	b.open(todoAddress)
-	b.choose(`#reject-` + stays + ` summary`)
-	b.choose(`#w-` + stays)
-	b.run(chromedp.KeyEvent("too much"))
-	s.must(s.owner().Reject(t.Context(), gone, "no"))
-	b.await("the refresh", func() bool { return ask[bool](b, `!document.getElementById('w-`+gone+`')`) })
-	if got := ask[string](b, `document.activeElement.form.elements.payout.value + ' ' + document.activeElement.value`); got != stays+" too much" {
+	s := NewFormSite(t, OpenShop)
+	gone, stays := s.Request("150.00", "AWAITING_APPROVAL"), s.Request("160.00", "AWAITING_APPROVAL")
+	b := NewChrome(t, s.Site).Tab(Look{Width: Desk, Lang: "en", Dark: false, Script: true})
+	b.As("owner")
+	b.Open(TodoAddress)
+	b.Choose(`#reject-` + stays + ` summary`)
+	b.Choose(`#w-` + stays)
+	b.Run(chromedp.KeyEvent("too much"))
+	s.Must(s.Owner().Reject(t.Context(), gone, "no"))
+	b.Await("the refresh", func() bool { return Ask[bool](b, `!document.getElementById('w-`+gone+`')`) })
+	if got := Ask[string](b, `document.activeElement.form.elements.payout.value + ' ' + document.activeElement.value`); got != stays+" too much" {
 		t.Errorf("the field with the focus is %q", got)
 	}
 }

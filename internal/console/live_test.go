@@ -13,17 +13,17 @@ import (
 
 func TestQuietFeedSendsItsHeaders(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	address, err := url.Parse(s.URL + Root + "/live?merchant=m1&after=0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	request, response := httptest.NewRequest(http.MethodGet, address.String(), nil), httptest.NewRecorder()
-	for _, cookie := range s.as(apitest.Owner).Jar.Cookies(address) {
+	for _, cookie := range s.BrowserAs(apitest.Owner).Jar.Cookies(address) {
 		request.AddCookie(cookie)
 	}
 	quiet := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "") })
-	(&Console{o: Options{API: quiet, Log: slog.Default()}}).live(response, request)
+	(&Console{Options: Options{API: quiet, Log: slog.Default()}}).Live(response, request)
 	if response.Code != http.StatusOK || !response.Flushed {
 		t.Errorf("status %d, flushed: %t", response.Code, response.Flushed)
 	}

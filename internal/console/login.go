@@ -18,11 +18,11 @@ type door struct {
 }
 
 func loginRoutes(console *Console) (map[string]http.HandlerFunc, error) {
-	gates, err := newGates(console.o.Providers, console.now)
+	gates, err := newGates(console.Options.Providers, console.Now)
 	c := &door{console, gates}
 	return map[string]http.HandlerFunc{
 		"GET /login": c.showLogin, "POST /login": c.logIn, "POST /logout": c.logOut, "GET /demo": c.demoLogin, "POST /demo": c.demoLogin,
-		"GET /login/{provider}": c.toProvider, "GET /login/{provider}/back": c.fromProvider, "GET " + joinPath: c.join, "POST " + joinPath: c.join,
+		"GET /login/{provider}": c.toProvider, "GET /login/{provider}/back": c.fromProvider, "GET " + JoinPath: c.join, "POST " + JoinPath: c.join,
 	}, err
 }
 
@@ -40,10 +40,10 @@ type loginView struct {
 // otherwise say that nothing was paid after a payout.
 func (c *door) showLogin(w http.ResponseWriter, r *http.Request) {
 	why := r.URL.Query().Get("why")
-	current, err := cookieOf(r, reasonCookie)
+	current, err := CookieOf(r, ReasonCookie)
 	isCurrent := err == nil && current.Value == why
 	if slices.Contains(told, why) && !isCurrent {
-		http.Redirect(w, r, inside(r.FormValue("to")), http.StatusSeeOther)
+		http.Redirect(w, r, Inside(r.FormValue("to")), http.StatusSeeOther)
 		return
 	}
 	c.login(w, r, "")
@@ -55,13 +55,13 @@ var told = []string{"over", "unpaid", "late", "silent", "declined", "stranger", 
 
 // login shows the page, and why a try did not let somebody in.
 func (c *door) login(w http.ResponseWriter, r *http.Request, why string) {
-	lang := languageOf(r)
-	view := &loginView{To: inside(r.FormValue("to")), Name: r.PostFormValue("name"), Pasted: r.PostForm.Has("token"), Providers: c.gates}
+	lang := LanguageOf(r)
+	view := &loginView{To: Inside(r.FormValue("to")), Name: r.PostFormValue("name"), Pasted: r.PostForm.Has("token"), Providers: c.gates}
 	view.Stay = r.PostFormValue("stay") != ""
-	if c.demoFor(r) {
-		view.Demo = c.o.Demo.Logins
+	if c.DemoFor(r) {
+		view.Demo = c.Options.Demo.Logins
 	}
-	s := &screenView{Lang: lang, Langs: explain.Langs(), Page: "login", Title: say(lang, "login.title"), Here: r.URL.RequestURI(), Content: view}
+	s := &ScreenView{Lang: lang, Langs: explain.Langs(), Page: "login", Title: Say(lang, "login.title"), Here: r.URL.RequestURI(), Content: view}
 	if r.Method == http.MethodPost {
 		s.Here = Root + "/login?" + url.Values{"to": {view.To}}.Encode()
 	}
@@ -72,9 +72,9 @@ func (c *door) login(w http.ResponseWriter, r *http.Request, why string) {
 		why = asked
 	}
 	if name := "login." + why; why != "" {
-		s.Problem = &problemBox{Title: say(lang, name), Detail: say(lang, name+".detail")}
+		s.Problem = &ProblemBox{Title: Say(lang, name), Detail: Say(lang, name+".detail")}
 	}
-	c.write(w, r, status, s)
+	c.Write(w, r, status, s)
 }
 
 // logIn takes a name and password, or a pasted token with or without its header.
@@ -89,7 +89,7 @@ func (c *door) logIn(w http.ResponseWriter, r *http.Request) {
 			token = strings.TrimSpace(token[len(before):])
 		}
 	}
-	c.enter(w, r, token, inside(r.PostFormValue("to")))
+	c.enter(w, r, token, Inside(r.PostFormValue("to")))
 }
 
 // enter keeps a token that the API knows, and leads to a page.
@@ -107,7 +107,7 @@ func (c *door) admit(w http.ResponseWriter, r *http.Request, token string) (why 
 	if token == "" || strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' || strings.ContainsRune(`",;\`, r) }) {
 		return "unknown"
 	}
-	api, _ := c.clientFor(r, token)
+	api, _ := c.ClientFor(r, token)
 	caller, err := api.Caller(r.Context())
 	p, ok := errors.AsType[*types.Problem](err)
 	switch {
@@ -115,40 +115,40 @@ func (c *door) admit(w http.ResponseWriter, r *http.Request, token string) (why 
 		return "unknown"
 	case err != nil:
 		return "away"
-	case !c.keepToken(w, r, token, caller.ExpiresAt):
+	case !c.KeepToken(w, r, token, caller.ExpiresAt):
 		return "long"
 	}
 	return ""
 }
 
-// demoFor tells whether somebody may use the demo's logins.
-func (c *Console) demoFor(r *http.Request) bool {
-	return c.o.Demo != nil && (c.o.Demo.Local == nil || c.o.Demo.Local(r))
+// DemoFor tells whether somebody may use the demo's logins.
+func (c *Console) DemoFor(r *http.Request) bool {
+	return c.Options.Demo != nil && (c.Options.Demo.Local == nil || c.Options.Demo.Local(r))
 }
 
 // demoLogin lets somebody in as one of the demo's people. A link does it as well, but for
 // one on a page of somebody else.
 func (c *door) demoLogin(w http.ResponseWriter, r *http.Request) {
 	site := r.Header.Get("Sec-Fetch-Site")
-	if !c.demoFor(r) || r.Method == http.MethodGet && site != "" && site != "none" && site != "same-origin" {
+	if !c.DemoFor(r) || r.Method == http.MethodGet && site != "" && site != "none" && site != "same-origin" {
 		to := ""
 		if r.Method == http.MethodGet {
 			to = r.URL.RequestURI()
 		}
-		c.loginAgain(w, r, "", to)
+		c.LoginAgain(w, r, "", to)
 		return
 	}
-	for _, l := range c.o.Demo.Logins {
+	for _, l := range c.Options.Demo.Logins {
 		if l.Name != r.FormValue("as") {
 			continue
 		}
 		token, err := l.Token(r.Context())
 		if err != nil {
-			c.o.Log.ErrorContext(r.Context(), "log in to the demo", "as", l.Name, "error", err)
+			c.Options.Log.ErrorContext(r.Context(), "log in to the demo", "as", l.Name, "error", err)
 			c.login(w, r, "away")
 			return
 		}
-		c.enter(w, r, token, inside(r.FormValue("to")))
+		c.enter(w, r, token, Inside(r.FormValue("to")))
 		return
 	}
 	c.login(w, r, "")

@@ -4,12 +4,12 @@ import "testing"
 
 func TestLoginReasonEndsWithTheNextLogin(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	b, unpaid := s.browser(), english("login.unpaid")
-	login := b.post(Root+"/pay", "do", "ask", "order", "o1", "amount", "8").at
-	b.get(login).has(t, unpaid)
-	b.post(Root+"/login", "name", "amy", "password", testPassword)
-	b.expect(b.get(login), Root+"/pay?order=o1", `name="amount"`)
-	b.post(Root + "/logout")
-	b.get(login).lacks(t, unpaid)
+	s := NewClearingSite(t)
+	b, unpaid := s.Browser(), English("login.unpaid")
+	login := b.Post(Root+"/pay", "do", "ask", "order", "o1", "amount", "8").At
+	b.Get(login).Has(t, unpaid)
+	b.Post(Root+"/login", "name", "amy", "password", TestPassword)
+	b.Expect(b.Get(login), Root+"/pay?order=o1", `name="amount"`)
+	b.Post(Root + "/logout")
+	b.Get(login).Lacks(t, unpaid)
 }

@@ -10,40 +10,40 @@ import (
 	"github.com/chromedp/cdproto/network"
 )
 
-// logInAs submits the open login page.
-func (b *tab) logInAs(name string) {
-	b.t.Helper()
-	b.fill("name", name)
-	b.fill("password", testPassword)
-	b.press(`#log-in`)
+// LogInAs submits the open login page.
+func (b *Tab) LogInAs(name string) {
+	b.T.Helper()
+	b.Fill("name", name)
+	b.Fill("password", TestPassword)
+	b.Press(`#log-in`)
 }
 
 func TestBackAfterLoggingIn(t *testing.T) {
-	s := newClearingSite(t)
-	b := newChrome(t, s.site).tab(look{phone, "en", false, true})
-	b.open(strings.TrimPrefix(s.shownText(s.wang.post(Root+"/team/amy", "do", "invite"), "link"), s.URL))
-	for _, password := range []string{"123456789012", testPassword} {
-		b.fill("password", password)
-		b.press(`button.main`)
+	s := NewClearingSite(t)
+	b := NewChrome(t, s.Site).Tab(Look{Width: Phone, Lang: "en", Dark: false, Script: true})
+	b.Open(strings.TrimPrefix(s.ShownText(s.Wang.Post(Root+"/team/amy", "do", "invite"), "link"), s.URL))
+	for _, password := range []string{"123456789012", TestPassword} {
+		b.Fill("password", password)
+		b.Press(`button.main`)
 	}
-	b.move(backButton)
-	b.sees(english("join.invalid"))
+	b.Move(BackButton)
+	b.Sees(English("join.invalid"))
 
-	b.open(Root + "/pay?order=o1&amount=8&reason=shipping")
-	emulate(b, network.ClearBrowserCookies, cdp.Empty{})
-	b.press(`[value=ask]`)
-	b.sees(english("login.unpaid"))
-	b.logInAs("amy")
-	b.fill("amount", "8")
-	b.choose(`[name=reason][value=shipping]`)
-	b.press(`[value=ask]`)
-	b.confirm(b.payoutNo())
-	b.has(`#payment .done`)
+	b.Open(Root + "/pay?order=o1&amount=8&reason=shipping")
+	Emulate(b, network.ClearBrowserCookies, cdp.Empty{})
+	b.Press(`[value=ask]`)
+	b.Sees(English("login.unpaid"))
+	b.LogInAs("amy")
+	b.Fill("amount", "8")
+	b.Choose(`[name=reason][value=shipping]`)
+	b.Press(`[value=ask]`)
+	b.Confirm(b.PayoutNo())
+	b.Has(`#payment .done`)
 	for range 3 { // the code, the form, the login
-		b.move(backButton)
-		if strings.Contains(ask[string](b, `document.body.innerText`), english("login.unpaid")) {
+		b.Move(BackButton)
+		if strings.Contains(Ask[string](b, `document.body.innerText`), English("login.unpaid")) {
 			t.Error("Back says that nothing was paid")
 		}
 	}
-	b.sees(english("pay.given") + " ¥8.00")
+	b.Sees(English("pay.given") + " ¥8.00")
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/amends-ledger/amends/internal/workflow"
 )
 
-// problemCode is the API's code for an error; "" if it has none.
-func problemCode(err error) string {
+// ProblemCode is the API's code for an error; "" if it has none.
+func ProblemCode(err error) string {
 	if p, ok := errors.AsType[*types.Problem](err); ok {
 		return p.Code
 	}
@@ -20,16 +20,16 @@ func problemCode(err error) string {
 
 // logInByPassword starts a session.
 func (c *door) logInByPassword(w http.ResponseWriter, r *http.Request) {
-	api, _ := c.clientFor(r, "")
+	api, _ := c.ClientFor(r, "")
 	ctx := r.Context()
 	if r.PostFormValue("stay") != "" {
 		ctx = workflow.WithOwnDevice(ctx)
 	}
 	session, err := api.LogIn(ctx, types.Login{Name: r.PostFormValue("name"), Password: r.PostFormValue("password"), Device: deviceOf(r)})
-	switch code := problemCode(err); {
+	switch code := ProblemCode(err); {
 	case err == nil:
 		keepSession(c.Console, w, r, session)
-		http.Redirect(w, r, afterLogin(session, inside(r.PostFormValue("to"))), http.StatusSeeOther)
+		http.Redirect(w, r, afterLogin(session, Inside(r.PostFormValue("to"))), http.StatusSeeOther)
 	case code == "LOGIN_FAILED", code == "INVALID_REQUEST":
 		c.login(w, r, "failed")
 	case code == "LOGIN_LOCKED", code == "RATE_LIMITED":
@@ -42,13 +42,13 @@ func (c *door) logInByPassword(w http.ResponseWriter, r *http.Request) {
 // keepSession gives the browser a new session, in place of any earlier login.
 func keepSession(c *Console, w http.ResponseWriter, r *http.Request, session types.SessionToken) {
 	dropProvider(w, r)
-	c.keepToken(w, r, session.Token, &session.ExpiresAt)
+	c.KeepToken(w, r, session.Token, &session.ExpiresAt)
 }
 
 // afterLogin is where a new session leads: to the choice of a role if it has several.
 func afterLogin(session types.SessionToken, to string) string {
 	if len(session.Roles) > 1 {
-		return Root + rolesPath + "?" + url.Values{"to": {to}}.Encode()
+		return Root + RolesPath + "?" + url.Values{"to": {to}}.Encode()
 	}
 	return to
 }

@@ -1,4 +1,4 @@
 package console
 
-// loginScreen has the pages.
-var loginScreen = screen{templates: templateFiles, routes: loginRoutes, handlers: []handler{accountHandler, rolesHandler}}
+// LoginScreen has the pages.
+var LoginScreen = Screen{Templates: TemplateFiles, Routes: loginRoutes, Handlers: []Handler{accountHandler, rolesHandler}}

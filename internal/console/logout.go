@@ -14,18 +14,18 @@ import (
 const providerCookie = "amends_provider"
 
 func keepProvider(w http.ResponseWriter, r *http.Request, g *gate, idToken string) {
-	if len(idToken) > cookieRoom {
+	if len(idToken) > CookieRoom {
 		idToken = ""
 	}
-	k := cookie(r, providerCookie, g.Name+"."+idToken)
-	k.Path, k.MaxAge = Root+"/logout", int(languageKept.Seconds()) // no other page needs so long a header
+	k := Cookie(r, providerCookie, g.Name+"."+idToken)
+	k.Path, k.MaxAge = Root+"/logout", int(LanguageKept.Seconds()) // no other page needs so long a header
 	http.SetCookie(w, k)
 }
 
 // dropProvider forgets the identity provider. The cookie's path hides it from other pages, so it is
 // deleted unseen.
 func dropProvider(w http.ResponseWriter, r *http.Request) {
-	k := cookie(r, providerCookie, "")
+	k := Cookie(r, providerCookie, "")
 	k.Path, k.MaxAge = Root+"/logout", -1
 	http.SetCookie(w, k)
 }
@@ -33,17 +33,17 @@ func dropProvider(w http.ResponseWriter, r *http.Request) {
 // logOut ends the session here, and then at its identity provider. A pasted token stays valid,
 // since a program may be using it.
 func (c *door) logOut(w http.ResponseWriter, r *http.Request) {
-	if token := tokenOf(r); token != "" {
-		api, _ := c.clientFor(r, token)
+	if token := TokenOf(r); token != "" {
+		api, _ := c.ClientFor(r, token)
 		caller, err := api.Caller(r.Context())
 		if err == nil && caller.Session != "" {
 			err = api.EndSession(r.Context(), caller.Session)
 		}
-		if err != nil && problemCode(err) != "UNAUTHENTICATED" { // the browser still forgets its token
-			c.o.Log.WarnContext(r.Context(), "console: cannot end the session", "error", err)
+		if err != nil && ProblemCode(err) != "UNAUTHENTICATED" { // the browser still forgets its token
+			c.Options.Log.WarnContext(r.Context(), "console: cannot end the session", "error", err)
 		}
 	}
-	c.keepToken(w, r, "", nil)
+	c.KeepToken(w, r, "", nil)
 	dropProvider(w, r)
 	to := c.providerLogout(r)
 	if to == "" {
@@ -52,14 +52,14 @@ func (c *door) logOut(w http.ResponseWriter, r *http.Request) {
 	}
 	// The content security policy forbids a form to redirect to another site, so a page does it.
 	w.Header().Set("Refresh", "0; url="+to)
-	lang := languageOf(r)
-	c.write(w, r, http.StatusOK, &screenView{Lang: lang, Langs: explain.Langs(), Page: "logout", Title: say(lang, "logout.title"), Here: Root + "/login", Content: to})
+	lang := LanguageOf(r)
+	c.Write(w, r, http.StatusOK, &ScreenView{Lang: lang, Langs: explain.Langs(), Page: "logout", Title: Say(lang, "logout.title"), Here: Root + "/login", Content: to})
 }
 
 // providerLogout is the address that ends the provider's session, by OpenID Connect RP-Initiated
 // Logout 1.0; "" if the login had no provider or the provider has no such address.
 func (c *door) providerLogout(r *http.Request) string {
-	k, err := cookieOf(r, providerCookie)
+	k, err := CookieOf(r, providerCookie)
 	if err != nil {
 		return ""
 	}
@@ -76,7 +76,7 @@ func (c *door) providerLogout(r *http.Request) string {
 		err = document.Claims(&metadata)
 	}
 	if err != nil {
-		c.o.Log.WarnContext(r.Context(), "console: cannot log out at the identity provider", "provider", name, "error", err)
+		c.Options.Log.WarnContext(r.Context(), "console: cannot log out at the identity provider", "provider", name, "error", err)
 		return ""
 	}
 	to, err := url.Parse(metadata.Endpoint)
@@ -85,9 +85,9 @@ func (c *door) providerLogout(r *http.Request) string {
 	}
 	q := to.Query()
 	q.Set("client_id", c.gates[i].ClientID)
-	q.Set("post_logout_redirect_uri", originOf(r)+Root+"/login")
+	q.Set("post_logout_redirect_uri", OriginOf(r)+Root+"/login")
 	if issuer, err := url.Parse(c.gates[i].Issuer); err == nil && strings.Contains(issuer.Host, "cognito-idp.") {
-		q.Set("logout_uri", originOf(r)+Root+"/login") // Amazon Cognito ignores the standard parameter
+		q.Set("logout_uri", OriginOf(r)+Root+"/login") // Amazon Cognito ignores the standard parameter
 	}
 	if idToken != "" {
 		q.Set("id_token_hint", idToken)
@@ -96,9 +96,9 @@ func (c *door) providerLogout(r *http.Request) string {
 	return to.String()
 }
 
-// originOf is the scheme and host at which the browser reaches the console.
-func originOf(r *http.Request) string {
-	if overTLS(r) {
+// OriginOf is the scheme and host at which the browser reaches the console.
+func OriginOf(r *http.Request) string {
+	if OverTLS(r) {
 		return "https://" + r.Host
 	}
 	return "http://" + r.Host

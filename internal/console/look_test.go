@@ -26,59 +26,59 @@ func TestLook(t *testing.T) {
 		t.Skip("long: drives a browser")
 	}
 	roundrobin.Skip(t, "layout does not depend on the node, and checking it takes long")
-	s := newSite(t)
-	no := s.pay("o1", "12.30")
-	(&formSite{site: s}).addCase(no)
-	s.refuse("o2")
-	c := newChrome(t, s)
-	b := c.tab(look{phone, "en", false, true})
-	b.open("/console/login")
-	b.sound("login")
+	s := NewSite(t)
+	no := s.Pay("o1", "12.30")
+	(&FormSite{Site: s}).AddCase(no)
+	s.Refuse("o2")
+	c := NewChrome(t, s)
+	b := c.Tab(Look{Width: Phone, Lang: "en", Dark: false, Script: true})
+	b.Open("/console/login")
+	b.Sound("login")
 	turns := 0
 	roles := []string{"owner", "platform", "agent", "auditor"}
 	for _, as := range roles {
-		b.as(as)
-		for _, p := range allPages() {
-			if i := slices.IndexFunc(roles, func(role string) bool { return seenBy(role, &p) }); i < 0 || roles[i] != as {
+		b.As(as)
+		for _, p := range AllPages() {
+			if i := slices.IndexFunc(roles, func(role string) bool { return SeenBy(role, &p) }); i < 0 || roles[i] != as {
 				continue // it is somebody else's, or was looked at already
 			}
-			at := "/console" + strings.ReplaceAll(sample.Replace(p.path), samplePayout, no) + "?merchant=m1"
-			for _, width := range []int64{phone, desk} {
+			at := "/console" + strings.ReplaceAll(Sample.Replace(p.Path), SamplePayout, no) + "?merchant=m1"
+			for _, width := range []int64{Phone, Desk} {
 				langs := explain.Langs()
-				b.turn(look{width, string(langs[turns%len(langs)]), turns/2%2 == 1, true})
+				b.Turn(Look{Width: width, Lang: string(langs[turns%len(langs)]), Dark: turns/2%2 == 1, Script: true})
 				turns++
-				b.open(at)
-				b.sound(p.name + "-" + as)
+				b.Open(at)
+				b.Sound(p.Name + "-" + as)
 			}
 		}
 	}
-	if turns < 2*len(allPages()) {
-		t.Errorf("%d looks at %d pages", turns, len(allPages()))
+	if turns < 2*len(AllPages()) {
+		t.Errorf("%d looks at %d pages", turns, len(AllPages()))
 	}
-	b.turn(look{phone, "zh-Hans", true, true})
-	b.open("/console/account")
-	b.press(`.page form[action="/console/logout"] button`)
-	b.sound("logged-out")
+	b.Turn(Look{Width: Phone, Lang: "zh-Hans", Dark: true, Script: true})
+	b.Open("/console/account")
+	b.Press(`.page form[action="/console/logout"] button`)
+	b.Sound("logged-out")
 	if _, err := s.As(apitest.Owner).Caller(t.Context()); err != nil { // it is the browser that forgets
 		t.Error(err)
 	}
 }
 
-// sound takes a picture of a page, and fails where somebody could not use it.
-func (b *tab) sound(name string) {
-	b.t.Helper()
-	b.picture(name + "-" + map[bool]string{true: "phone", false: "desk"}[b.look.width < 600])
-	b.fits(name)
-	if !b.look.script {
+// Sound takes a picture of a page, and fails where somebody could not use it.
+func (b *Tab) Sound(name string) {
+	b.T.Helper()
+	b.Picture(name + "-" + map[bool]string{true: "phone", false: "desk"}[b.Look.Width < 600])
+	b.Fits(name)
+	if !b.Look.Script {
 		return // nothing can run there, and the page is the same
 	}
-	b.run(chromedp.Evaluate[chromedp.Void](axe(b.t)))
+	b.Run(chromedp.Evaluate[chromedp.Void](axe(b.T)))
 	faults, err := chromedp.Run(b, chromedp.Evaluate[[]string](axeRun, chromedp.EvalAwaitPromise))
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	for _, f := range faults {
-		b.t.Errorf("%s at %d in %s, dark %t: %s", name, b.look.width, b.look.lang, b.look.dark, f)
+		b.T.Errorf("%s at %d in %s, dark %t: %s", name, b.Look.Width, b.Look.Lang, b.Look.Dark, f)
 	}
 }
 
@@ -124,10 +124,10 @@ const cut = `(() => {
 	return wide.slice(0, 8);
 })()`
 
-// fits fails where a page does not fit the window.
-func (b *tab) fits(name string) {
-	b.t.Helper()
-	for _, w := range ask[[]string](b, cut) {
-		b.t.Errorf("%s at %d in %s: %s", name, b.look.width, b.look.lang, w)
+// Fits fails where a page does not fit the window.
+func (b *Tab) Fits(name string) {
+	b.T.Helper()
+	for _, w := range Ask[[]string](b, cut) {
+		b.T.Errorf("%s at %d in %s: %s", name, b.Look.Width, b.Look.Lang, w)
 	}
 }

@@ -23,12 +23,12 @@ var chromium struct {
 }
 
 // testedScreens are those of every site. A screen's tests cannot import the console that imports the screen.
-var testedScreens []screen
+var testedScreens []Screen
 
-func TestMain(m *testing.M) { runTests(m, allScreens()) }
+func TestMain(m *testing.M) { RunTests(m, allScreens()) }
 
-// runTests is a package's TestMain.
-func runTests(m *testing.M, screens []screen) {
+// RunTests is a package's TestMain.
+func RunTests(m *testing.M, screens []Screen) {
 	testedScreens = screens
 	if !roundrobin.Enabled() { // with three servers for each test, memory matters more than CPU time
 		debug.SetGCPercent(400) // each test builds a service and discards it

@@ -11,58 +11,58 @@ import (
 )
 
 // marksHandler lists the customers whose payouts all need approval, and marks and unmarks them.
-var marksHandler = handler{
-	of: &marksPage, actions: []string{"mark", "unmark"},
-	get:  showMarks,
-	post: func(v *visit) (any, error) { return orShow(v, showMarks)(setMark(v)) },
+var marksHandler = Handler{
+	Of: &MarksPage, Actions: []string{"mark", "unmark"},
+	Get:  showMarks,
+	Post: func(v *Visit) (any, error) { return OrShow(v, showMarks)(setMark(v)) },
 }
 
 const marksShown = 50
 
 type marksView struct {
-	Form   *form
+	Form   *Form
 	Number string // of the order or payout that the owner came from
 	Marks  []markRow
-	Pager  *pager
+	Pager  *Pager
 }
 
 type markRow struct {
 	types.CustomerMark
-	At    *moment
+	At    *Moment
 	Label string
 }
 
-func showMarks(v *visit) (any, error) {
+func showMarks(v *Visit) (any, error) {
 	q := v.URL.Query()
-	page, err := v.merchant.CustomerMarks(v.Context(), client.Page{Limit: marksShown, Cursor: q.Get(cursorParameter)})
+	page, err := v.Merchant.CustomerMarks(v.Context(), client.Page{Limit: marksShown, Cursor: q.Get(CursorParameter)})
 	if err != nil {
 		return nil, err
 	}
-	view := &marksView{Form: v.newForm(), Number: q.Get("number"), Pager: v.newPager(page.Next)}
+	view := &marksView{Form: v.NewForm(), Number: q.Get("number"), Pager: v.NewPager(page.Next)}
 	for _, m := range page.Marks {
-		view.Marks = append(view.Marks, markRow{m, v.at(&m.MarkedAt), person.Label(m.Pseudonym)})
+		view.Marks = append(view.Marks, markRow{m, v.At(&m.MarkedAt), person.Label(m.Pseudonym)})
 	}
 	return view, nil
 }
 
-func setMark(v *visit) (any, error) {
-	change := types.CustomerMarkChange{Marked: v.action() == "mark"}
-	switch number := pasted.Number(v.text("number")); {
+func setMark(v *Visit) (any, error) {
+	change := types.CustomerMarkChange{Marked: v.Action() == "mark"}
+	switch number := pasted.Number(v.Text("number")); {
 	case !change.Marked:
 		change.Pseudonym = v.PostFormValue("pseudonym")
 	case number == "":
-		return nil, v.wrongField("number", "marks.unknown")
+		return nil, v.WrongField("number", "marks.unknown")
 	case domain.IsPayoutNo(strings.ToUpper(number)):
 		change.PayoutNo = number
 	default:
 		change.OrderNo = number
 	}
-	_, err := v.merchant.SetCustomerMark(v.Context(), change, v.key(""))
+	_, err := v.Merchant.SetCustomerMark(v.Context(), change, v.Key(""))
 	if client.IsNotFound(err) {
-		return nil, v.wrongField("number", "marks.unknown")
+		return nil, v.WrongField("number", "marks.unknown")
 	}
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(Root + "/marks")
+	return v.GoTo(Root + "/marks")
 }

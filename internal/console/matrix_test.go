@@ -15,8 +15,8 @@ import (
 )
 
 // open tells whether a page is for a caller of merchant m1, by the API's table alone.
-func open(p *page, role domain.Role, subject string, bound bool) bool {
-	return !slices.ContainsFunc(p.needs, func(op string) bool {
+func open(p *Page, role domain.Role, subject string, bound bool) bool {
+	return !slices.ContainsFunc(p.Needs, func(op string) bool {
 		e := access.Of(op)
 		switch {
 		case !slices.Contains(e.Roles, role), bound && (e.Scope == access.Whole || slices.Contains(e.PlatformWide, role)):
@@ -36,7 +36,7 @@ func TestMatrix(t *testing.T) {
 		t.Skip("long: exhaustive")
 	}
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	if _, err := s.As(apitest.Owner).Merchant("m1").AddAgent(t.Context(), types.Operator{ID: "ned", Phone: "+8613700137000"}); err != nil {
 		t.Fatal(err)
 	}
@@ -46,54 +46,54 @@ func TestMatrix(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	paid := s.pay("o1", "12.30")
+	paid := s.Pay("o1", "12.30")
 	cells := map[int]int{}
-	ask := func(b *browser, method string, p *page, merchant string) shown {
-		at := "/console" + strings.ReplaceAll(sample.Replace(p.path), samplePayout, paid)
+	ask := func(b *Browser, method string, p *Page, merchant string) Shown {
+		at := "/console" + strings.ReplaceAll(Sample.Replace(p.Path), SamplePayout, paid)
 		if method == http.MethodGet {
-			return b.get(at + "?merchant=" + merchant)
+			return b.Get(at + "?merchant=" + merchant)
 		}
-		return b.post(at, "merchant", merchant, "key", client.NewKey(), "do", "nothing")
+		return b.Post(at, "merchant", merchant, "key", client.NewKey(), "do", "nothing")
 	}
 	for _, token := range []client.Token{
 		"", "nonsense", "platform::market", "platform:m1:branch", "owner:m1:boss", "agent:m1:amy", "agent:m1:ned", "agent:m1:who",
 		"auditor::eve", "auditor:m1:bob", "finance::fay", "finance:m1:fred", "processor::sandbox", "processor:m1:sandbox", "owner:m2:chief",
 	} {
-		b := s.browser()
+		b := s.Browser()
 		known := strings.Count(string(token), ":") == 2
 		if known {
-			b = s.as(token)
+			b = s.BrowserAs(token)
 		} else if token != "" {
-			b.post("/console/login", "token", string(token))
+			b.Post("/console/login", "token", string(token))
 		}
 		part := append(strings.Split(string(token), ":"), "", "")
 		role, merchant, subject := domain.Role(part[0]), part[1], part[2]
-		for _, p := range allPages() {
+		for _, p := range AllPages() {
 			methods := []string{http.MethodGet}
-			if p.post != nil {
+			if p.Post != nil {
 				methods = append(methods, http.MethodPost)
 			}
 			for _, method := range methods {
-				got, name := ask(b, method, &p, "m1"), fmt.Sprintf("%s %s as %q", method, p.path, token)
+				got, name := ask(b, method, &p, "m1"), fmt.Sprintf("%s %s as %q", method, p.Path, token)
 				want := http.StatusOK
 				switch {
 				case !known:
-					if !strings.HasPrefix(got.at, "/console/login") {
-						t.Errorf("%s leads to %s", name, got.at)
+					if !strings.HasPrefix(got.At, "/console/login") {
+						t.Errorf("%s leads to %s", name, got.At)
 					}
 					want = http.StatusFound
 				case merchant == "m2":
-					if strings.Contains(got.html, "12.30") || method == http.MethodPost && got.status < 400 {
-						t.Errorf("%s: another's merchant: %d %s", name, got.status, got.html)
+					if strings.Contains(got.HTML, "12.30") || method == http.MethodPost && got.Status < 400 {
+						t.Errorf("%s: another's merchant: %d %s", name, got.Status, got.HTML)
 					}
 					want = http.StatusNotFound
 				case !open(&p, role, subject, merchant != ""):
 					want = http.StatusForbidden
-					if got.status != want || !strings.Contains(got.html, "denied") {
-						t.Errorf("%s: %d, and it is forbidden: %s", name, got.status, got.html)
+					if got.Status != want || !strings.Contains(got.HTML, "denied") {
+						t.Errorf("%s: %d, and it is forbidden: %s", name, got.Status, got.HTML)
 					}
-				case got.status == http.StatusForbidden || got.status >= 500:
-					t.Errorf("%s: %d, and it is allowed: %s", name, got.status, got.html)
+				case got.Status == http.StatusForbidden || got.Status >= 500:
+					t.Errorf("%s: %d, and it is allowed: %s", name, got.Status, got.HTML)
 				}
 				cells[want]++
 			}
@@ -106,9 +106,9 @@ func TestMatrix(t *testing.T) {
 		}
 	}
 	// A form that was open when somebody logged in for another shop does nothing there.
-	b := s.as("owner:m1:boss")
-	if got := b.post("/console/service", "merchant", "m2", "key", client.NewKey(), "do", "suspend"); got.status != http.StatusUnprocessableEntity || !strings.Contains(got.html, english("problem.merchant", "merchant", "m2")) {
-		t.Errorf("a form of another merchant: %d: %s", got.status, got.html)
+	b := s.BrowserAs("owner:m1:boss")
+	if got := b.Post("/console/service", "merchant", "m2", "key", client.NewKey(), "do", "suspend"); got.Status != http.StatusUnprocessableEntity || !strings.Contains(got.HTML, English("problem.merchant", "merchant", "m2")) {
+		t.Errorf("a form of another merchant: %d: %s", got.Status, got.HTML)
 	}
 	if about, err := s.As(apitest.Owner).Merchant("m1").Get(t.Context()); err != nil || about.Service.State != "open" {
 		t.Errorf("the service is %s, %v", about.Service.State, err)

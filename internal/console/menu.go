@@ -20,7 +20,7 @@ const phoneTabs = 5
 
 // section is pages about one subject. They share an entry in a menu, and a row of tabs.
 type section struct {
-	name  string
+	Name  string
 	pages []string
 }
 
@@ -30,9 +30,9 @@ var menuSections = []section{
 	{"wallet", []string{"wallet", "finance"}},
 }
 
-// settingsSections are the entries of the Settings page. Each has the title of the page that it opens,
+// SettingsSections are the entries of the Settings page. Each has the title of the page that it opens,
 // and the message settings.NAME.about.
-var settingsSections = []section{
+var SettingsSections = []section{
 	{"people", []string{"team", "people", "access"}},
 	{"limits", []string{"limits", "policies", "marks"}},
 	{"shops", []string{"service", "platform"}},
@@ -42,63 +42,65 @@ var settingsSections = []section{
 	{"account", []string{"account"}},
 }
 
-func (s section) has(p *page) bool { return slices.Contains(s.pages, p.name) }
+func (s section) has(p *Page) bool { return slices.Contains(s.pages, p.Name) }
 
-func (p *page) isSetting() bool {
-	return slices.ContainsFunc(settingsSections, func(s section) bool { return s.has(p) })
+// IsSetting reports whether Settings lists the page.
+func (p *Page) IsSetting() bool {
+	return slices.ContainsFunc(SettingsSections, func(s section) bool { return s.has(p) })
 }
 
-// pagesOf returns the pages of a section that the person may open. A shop has limits, and a marketplace policies.
-func (v *visit) pagesOf(s section) []*page {
+// PagesOf returns the pages of a section that the person may open. A shop has limits, and a marketplace policies.
+func (v *Visit) PagesOf(s section) []*Page {
 	other := "policies"
 	if v.hasMarketplace() {
 		other = "limits"
 	}
-	return slices.DeleteFunc(v.openPages(s.pages...), func(p *page) bool { return p.name == other && v.page.name != other || v.hasNoTab(p) })
+	return slices.DeleteFunc(v.OpenPages(s.pages...), func(p *Page) bool { return p.Name == other && v.Page.Name != other || v.hasNoTab(p) })
 }
 
 // sectionPage is the page whose tab is current. Limits lead an administrator to their policy.
-func sectionPage(v *visit) *page {
+func sectionPage(v *Visit) *Page {
 	switch {
-	case v.page.name != "policy":
-		return v.page
+	case v.Page.Name != "policy":
+		return v.Page
 	case v.hasMarketplace():
-		return v.c.pageNamed("policies")
+		return v.Console.PageNamed("policies")
 	}
-	return v.c.pageNamed("limits")
+	return v.Console.PageNamed("limits")
 }
 
-func (c *Console) pageNamed(name string) *page {
-	return &c.pages[slices.IndexFunc(c.pages, func(p page) bool { return p.name == name })]
+// PageNamed panics if the table has no such page.
+func (c *Console) PageNamed(name string) *Page {
+	return &c.Pages[slices.IndexFunc(c.Pages, func(p Page) bool { return p.Name == name })]
 }
 
-const settingsPath = "/settings"
+const SettingsPath = "/settings"
 
 // settingsHandler lists the pages that are not for daily work.
-var settingsHandler = handler{
-	of: &settingsPage,
-	get: func(v *visit) (any, error) {
-		view := &settingsView{More: slices.DeleteFunc(v.menu(), func(e entry) bool { return !e.UnderMore }), Developer: developerEntries(v)}
-		for _, s := range settingsSections {
-			pages := v.pagesOf(s)
+var settingsHandler = Handler{
+	Of: &SettingsPage,
+	Get: func(v *Visit) (any, error) {
+		view := &settingsView{More: slices.DeleteFunc(v.Menu(), func(e Entry) bool { return !e.UnderMore }), Developer: developerEntries(v)}
+		for _, s := range SettingsSections {
+			pages := v.PagesOf(s)
 			if len(pages) == 0 {
 				continue
 			}
 			first := pages[0]
-			view.Sections = append(view.Sections, entry{Name: first.name, Words: v.say(first.name + ".title"), About: v.say("settings." + s.name + ".about"), Href: Root + first.path})
+			view.Sections = append(view.Sections, Entry{Name: first.Name, Words: v.Say(first.Name + ".title"), About: v.Say("settings." + s.Name + ".about"), Href: Root + first.Path})
 		}
 		return view, nil
 	},
 }
 
 type settingsView struct {
-	More      []entry // of the menu, for a phone
-	Sections  []entry
-	Developer []entry
+	More      []Entry // of the menu, for a phone
+	Sections  []Entry
+	Developer []Entry
 }
 
-// entry is a page in the menu or on the Settings page.
-type entry struct {
+// Entry is a page in the menu or on the Settings page.
+type Entry struct {
 	Name  string // of the page
 	Words string // in the menu NAME.menu, if there is such a message; otherwise the title
 	About string
@@ -109,77 +111,78 @@ type entry struct {
 	UnderMore bool // a phone has no tab for it
 }
 
-// openPages are those of the named pages that the person may open.
-func (v *visit) openPages(names ...string) (all []*page) {
+// OpenPages are those of the named pages that the person may open.
+func (v *Visit) OpenPages(names ...string) (all []*Page) {
 	for _, name := range names {
-		if i := slices.IndexFunc(v.c.pages, func(p page) bool { return p.name == name }); i >= 0 && v.open(&v.c.pages[i]) {
-			all = append(all, &v.c.pages[i])
+		if i := slices.IndexFunc(v.Console.Pages, func(p Page) bool { return p.Name == name }); i >= 0 && v.Open(&v.Console.Pages[i]) {
+			all = append(all, &v.Console.Pages[i])
 		}
 	}
 	return all
 }
 
 // menuPages is never empty. Its first page is where a login leads.
-func (v *visit) menuPages() []*page {
-	if all := v.openPages(agentMenu...); v.caller.Role == string(domain.RoleAgent) && all != nil {
+func (v *Visit) menuPages() []*Page {
+	if all := v.OpenPages(agentMenu...); v.Caller.Role == string(domain.RoleAgent) && all != nil {
 		return all
 	}
-	all := slices.DeleteFunc(v.openPages(mainMenu...), func(p *page) bool { return p.name == "platform" && !v.hasMarketplace() })
-	if v.ownShop != "" && v.owner == nil { // Pay leads to their own shop
-		all = append(all, v.c.pageNamed("pay"))
-		slices.SortFunc(all, func(a, b *page) int { return slices.Index(mainMenu, a.name) - slices.Index(mainMenu, b.name) })
+	all := slices.DeleteFunc(v.OpenPages(mainMenu...), func(p *Page) bool { return p.Name == "platform" && !v.hasMarketplace() })
+	if v.OwnShop != "" && v.Owner == nil { // Pay leads to their own shop
+		all = append(all, v.Console.PageNamed("pay"))
+		slices.SortFunc(all, func(a, b *Page) int { return slices.Index(mainMenu, a.Name) - slices.Index(mainMenu, b.Name) })
 	}
 	if len(all) == 0 { // the API did not say who the person is
-		return []*page{&v.c.pages[0]}
+		return []*Page{&v.Console.Pages[0]}
 	}
 	return all
 }
 
 // parent is the page that p belongs to; nil for none.
-func (c *Console) parent(p *page) (found *page) {
+func (c *Console) parent(p *Page) (found *Page) {
 	name := p.under
-	if p.isSetting() {
+	if p.IsSetting() {
 		name = "settings"
 	}
 	for _, s := range menuSections {
-		if s.has(p) && p.name != s.name {
-			name = s.name
+		if s.has(p) && p.Name != s.Name {
+			name = s.Name
 		}
 	}
-	for i := range c.pages {
-		other := &c.pages[i]
-		if other.name == name {
+	for i := range c.Pages {
+		other := &c.Pages[i]
+		if other.Name == name {
 			return other
 		}
-		if strings.HasPrefix(p.path, other.path+"/") && (found == nil || len(other.path) > len(found.path)) {
+		if strings.HasPrefix(p.Path, other.Path+"/") && (found == nil || len(other.Path) > len(found.Path)) {
 			found = other
 		}
 	}
 	return found
 }
 
-func (v *visit) menu() (all []entry) {
-	pages, here := v.menuPages(), v.page
-	for here != nil && !slices.ContainsFunc(pages, func(p *page) bool { return p.name == here.name }) {
-		here = v.c.parent(here)
+// Menu is the person's main menu.
+func (v *Visit) Menu() (all []Entry) {
+	pages, here := v.menuPages(), v.Page
+	for here != nil && !slices.ContainsFunc(pages, func(p *Page) bool { return p.Name == here.Name }) {
+		here = v.Console.parent(here)
 	}
 	tabs := phoneTabsOf(pages)
 	for _, p := range pages {
-		e := entry{Name: p.name, Words: v.say(p.name + ".title"), Href: Root + p.path, Here: here != nil && here.name == p.name}
-		e.UnderMore = !slices.Contains(tabs, p.name)
-		if p.name == "pay" && v.owner == nil {
-			e.Href = withMerchant(e.Href, v.ownShop)
+		e := Entry{Name: p.Name, Words: v.Say(p.Name + ".title"), Href: Root + p.Path, Here: here != nil && here.Name == p.Name}
+		e.UnderMore = !slices.Contains(tabs, p.Name)
+		if p.Name == "pay" && v.Owner == nil {
+			e.Href = WithMerchant(e.Href, v.OwnShop)
 		}
-		if p.name == "home" && v.ownsEveryShop() { // whichever shop the last task was of
+		if p.Name == "home" && v.OwnsEveryShop() { // whichever shop the last task was of
 			e.Href += "?merchant="
 		}
-		if short := p.name + ".menu"; hasText(short) {
-			e.Words = v.say(short)
+		if short := p.Name + ".menu"; HasText(short) {
+			e.Words = v.Say(short)
 		}
-		if p.name == "todo" && v.merchant.ID() == "" {
-			e.Href = v.todoOfAll()
+		if p.Name == "todo" && v.Merchant.ID() == "" {
+			e.Href = v.TodoOfAll()
 		}
-		if p.name == "todo" && !v.viewsDown {
+		if p.Name == "todo" && !v.viewsDown {
 			e.Count = v.countDecisions()
 		}
 		all = append(all, e)
@@ -187,39 +190,39 @@ func (v *visit) menu() (all []entry) {
 	return all
 }
 
-// todoOfAll is where To do leads while no merchant is selected.
-func (v *visit) todoOfAll() string {
+// TodoOfAll is where To do leads while no merchant is selected.
+func (v *Visit) TodoOfAll() string {
 	switch {
-	case v.runsOwnShops():
-		return withMerchant(todoAddress, v.ownShop)
-	case v.open(&queuesPage):
-		return Root + queuesPage.path
+	case v.RunsOwnShops():
+		return WithMerchant(TodoAddress, v.OwnShop)
+	case v.Open(&QueuesPage):
+		return Root + QueuesPage.Path
 	}
-	return todoAddress
+	return TodoAddress
 }
 
 // phoneTabsOf returns the names of those pages of a menu that have a tab on a phone.
-func phoneTabsOf(menu []*page) []string {
+func phoneTabsOf(menu []*Page) []string {
 	names := slices.DeleteFunc(slices.Clone(phoneMenu), func(name string) bool {
-		return !slices.ContainsFunc(menu, func(p *page) bool { return p.name == name })
+		return !slices.ContainsFunc(menu, func(p *Page) bool { return p.Name == name })
 	})
 	return names[:min(len(names), phoneTabs)]
 }
 
 // TabIsHeading reports whether the current tab says what the heading would.
-func (s *screenView) TabIsHeading() bool {
-	return slices.ContainsFunc(s.Section, func(tab choice) bool { return tab.Here && tab.Name == s.Title })
+func (s *ScreenView) TabIsHeading() bool {
+	return slices.ContainsFunc(s.Section, func(tab Choice) bool { return tab.Here && tab.Name == s.Title })
 }
 
 // sectionTabs link the pages of a section to each other.
-func (v *visit) sectionTabs() (tabs []choice) {
+func (v *Visit) sectionTabs() (tabs []Choice) {
 	here := sectionPage(v)
-	for _, s := range slices.Concat(menuSections, settingsSections) {
+	for _, s := range slices.Concat(menuSections, SettingsSections) {
 		if !s.has(here) {
 			continue
 		}
-		for _, p := range v.pagesOf(s) {
-			tabs = append(tabs, choice{v.say(p.name + ".title"), Root + p.path, p.name == here.name})
+		for _, p := range v.PagesOf(s) {
+			tabs = append(tabs, Choice{Name: v.Say(p.Name + ".title"), Href: Root + p.Path, Here: p.Name == here.Name})
 		}
 	}
 	if len(tabs) < 2 {

@@ -11,23 +11,24 @@ import (
 	"github.com/amends-ledger/amends/internal/api/apitest"
 )
 
-func (s *site) addShop(id, name, zone string) {
-	s.t.Helper()
-	if _, err := s.As(apitest.Platform).Merchant(id).Put(s.t.Context(), types.MerchantPut{
+// AddShop registers another merchant.
+func (s *Site) AddShop(id, name, zone string) {
+	s.T.Helper()
+	if _, err := s.As(apitest.Platform).Merchant(id).Put(s.T.Context(), types.MerchantPut{
 		Profile: types.MerchantProfile{Name: name, Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: zone, Currency: "CNY", Policy: "standard"},
 		Owner:   &types.Operator{ID: "chief", Phone: "+8613800138222"},
 	}); err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 }
 
 // menuOf lists the paths in a page's menu; the current one has a star.
-func menuOf(t *testing.T, page shown) string {
+func menuOf(t *testing.T, page Shown) string {
 	t.Helper()
 	var paths []string
-	for n := range readDocument(t, page).find("id", "menu").Descendants() {
-		if path, _, _ := strings.Cut(strings.TrimPrefix(attribute(n, "href"), Root+"/"), "?"); path != "" {
-			if hasAttribute(n, "aria-current") {
+	for n := range ReadDocument(t, page).Find("id", "menu").Descendants() {
+		if path, _, _ := strings.Cut(strings.TrimPrefix(Attribute(n, "href"), Root+"/"), "?"); path != "" {
+			if HasAttribute(n, "aria-current") {
 				path += "*"
 			}
 			paths = append(paths, path)
@@ -38,10 +39,10 @@ func menuOf(t *testing.T, page shown) string {
 
 func TestMenus(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	check := func(as client.Token, path, want string) {
 		t.Helper()
-		if got := menuOf(t, s.upToDate(as).get(Root+path)); got != want {
+		if got := menuOf(t, s.UpToDate(as).Get(Root+path)); got != want {
 			t.Errorf("%s at %s has the menu %q, want %q", as, path, got, want)
 		}
 	}
@@ -50,7 +51,7 @@ func TestMenus(t *testing.T) {
 	check(apitest.Owner, "/team/amy", "home todo pay orders records report wallet settings*")
 	check(apitest.Owner, "/more", "home todo pay orders records report wallet settings*")
 	check(apitest.Finance, "/report", "home todo orders records report* wallet settings")
-	s.addShop("m2", "Bikes", "UTC")
+	s.AddShop("m2", "Bikes", "UTC")
 	check(apitest.Platform, "/platform/merchants/m2", "home todo platform* orders records report wallet settings")
 	check(apitest.Auditor, "/platform/health", "home platform/queues platform orders records report wallet settings*")
 }
@@ -58,79 +59,79 @@ func TestMenus(t *testing.T) {
 // Whichever role the session is in, each page and command uses the one that it needs.
 func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 	t.Parallel()
-	s, ctx := &formSite{site: newSite(t)}, t.Context()
-	s.addAdministrator()
-	admin := s.As(s.sessions[0])
-	s.must(admin.Merchant("m1").AssumeOwnership(ctx))
+	s, ctx := &FormSite{Site: NewSite(t)}, t.Context()
+	s.AddAdministrator()
+	admin := s.As(s.Sessions[0])
+	s.Must(admin.Merchant("m1").AssumeOwnership(ctx))
 	owner, err := admin.SwitchRole(ctx, types.RoleSwitch{Role: "owner", Merchant: "m1"})
-	s.must(nil, err)
-	for _, token := range []client.Token{s.sessions[0], client.Token(owner.Token)} {
-		b := s.session(token)
+	s.Must(nil, err)
+	for _, token := range []client.Token{s.Sessions[0], client.Token(owner.Token)} {
+		b := s.Session(token)
 		for _, path := range []string{"/pay?order=o1", "/limits", "/service", "/platform/people", "/upload/statement", "/roles"} {
-			if page := b.get(Root + path); page.status != http.StatusOK || strings.Contains(page.html, english("roles.switch")) || !strings.Contains(page.html, "<span>wang<") {
-				t.Errorf("%s: status %d: %s", path, page.status, page.html)
+			if page := b.Get(Root + path); page.Status != http.StatusOK || strings.Contains(page.HTML, English("roles.switch")) || !strings.Contains(page.HTML, "<span>wang<") {
+				t.Errorf("%s: status %d: %s", path, page.Status, page.HTML)
 			}
 		}
-		b.confirmed(b.post(Root+"/wallet", "key", client.NewKey(), "do", "credit", "amount", "5", "reference", client.NewKey()))
-		b.post(Root+"/team", "key", client.NewKey(), "do", "exempt", "upto", "7").has(t, `class="saved"`)
+		b.Confirmed(b.Post(Root+"/wallet", "key", client.NewKey(), "do", "credit", "amount", "5", "reference", client.NewKey()))
+		b.Post(Root+"/team", "key", client.NewKey(), "do", "exempt", "upto", "7").Has(t, `class="saved"`)
 	}
-	if m, err := s.owner().Get(ctx); err != nil || m.Available != apitest.CNY("1010.00") {
+	if m, err := s.Owner().Get(ctx); err != nil || m.Available != apitest.CNY("1010.00") {
 		t.Errorf("after two top-ups the wallet has %v, %v", m.Available, err)
 	}
-	own := s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1"})
-	b := s.session(client.Token(owner.Token))
-	approve := func() shown {
-		return b.confirmed(b.post(Root+"/records/"+own.PayoutNo, "key", client.NewKey(), "do", "approve", "payout", own.PayoutNo))
+	own := s.Ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1"})
+	b := s.Session(client.Token(owner.Token))
+	approve := func() Shown {
+		return b.Confirmed(b.Post(Root+"/records/"+own.PayoutNo, "key", client.NewKey(), "do", "approve", "payout", own.PayoutNo))
 	}
-	approve().has(t, "requires a second person") // although a token sent the request, and not this login
-	policy := s.latestPolicy()
+	approve().Has(t, "requires a second person") // although a token sent the request, and not this login
+	policy := s.LatestPolicy()
 	policy.OwnerSelfApproval = domain.SelfApprovalSole
-	s.publish(func(p *domain.Policy) { *p = policy })
+	s.Publish(func(p *domain.Policy) { *p = policy })
 	approve()
-	s.awaitStatus(own.PayoutNo, "AWAITING_SMS")
+	s.AwaitStatus(own.PayoutNo, "AWAITING_SMS")
 
-	s.addShop("m2", "Bikes", "UTC")
-	for _, token := range []client.Token{s.sessions[0], client.Token(owner.Token)} {
-		b := s.session(token)
-		b.get(Root+"/pay?order=o2").has(t, `name="amount"`, `href="/console/home?merchant=m2"`)
-		b.get(Root+"/orders?merchant=m2").has(t, `href="/console/pay?merchant=m1"`)
-		b.get(Root+"/home?merchant=").lacks(t, english("roles.switch"))
-		b.get(Root+"/pay?merchant=m2").hasStatus(t, http.StatusForbidden) // somebody else's shop
+	s.AddShop("m2", "Bikes", "UTC")
+	for _, token := range []client.Token{s.Sessions[0], client.Token(owner.Token)} {
+		b := s.Session(token)
+		b.Get(Root+"/pay?order=o2").Has(t, `name="amount"`, `href="/console/home?merchant=m2"`)
+		b.Get(Root+"/orders?merchant=m2").Has(t, `href="/console/pay?merchant=m1"`)
+		b.Get(Root+"/home?merchant=").Lacks(t, English("roles.switch"))
+		b.Get(Root+"/pay?merchant=m2").HasStatus(t, http.StatusForbidden) // somebody else's shop
 	}
-	b.expect(b.confirmed(b.act(platformPath, "register", "id", "m3", "owner", "owner", "phone", "13800138333", "zone", "Asia/Shanghai", "currency", "CNY", "policy", "standard", "own", "yes")),
+	b.Expect(b.Confirmed(b.Act(PlatformPath, "register", "id", "m3", "owner", "owner", "phone", "13800138333", "zone", "Asia/Shanghai", "currency", "CNY", "policy", "standard", "own", "yes")),
 		Root+"/service?merchant=m3", `href="/console/pay?merchant=m3"`)
 }
 
 // What one tab shows has no effect on where another tab's links and forms lead.
 func TestMerchantIsInTheURL(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.addShop("m2", "Bikes", "UTC")
-	b := s.upToDate(apitest.Platform)
-	page := b.get(Root + "/orders?merchant=m1")
-	page.has(t, `href="/console/upload/orders?merchant=m1"`, `<a href="/console/orders?merchant=m2">Bikes</a>`, `<input type="hidden" name="merchant" value="m1">`)
-	for n := range readDocument(t, page).root.Descendants() {
-		if n.Data == "a" && strings.HasPrefix(attribute(n, "href"), Root) && !strings.Contains(attribute(n, "href"), "merchant=") {
-			t.Errorf("%s names no merchant", attribute(n, "href"))
+	s := NewSite(t)
+	s.AddShop("m2", "Bikes", "UTC")
+	b := s.UpToDate(apitest.Platform)
+	page := b.Get(Root + "/orders?merchant=m1")
+	page.Has(t, `href="/console/upload/orders?merchant=m1"`, `<a href="/console/orders?merchant=m2">Bikes</a>`, `<input type="hidden" name="merchant" value="m1">`)
+	for n := range ReadDocument(t, page).Root.Descendants() {
+		if n.Data == "a" && strings.HasPrefix(Attribute(n, "href"), Root) && !strings.Contains(Attribute(n, "href"), "merchant=") {
+			t.Errorf("%s names no merchant", Attribute(n, "href"))
 		}
 	}
-	b.get(Root+"/orders?q=o1").has(t, english("choose.title"), `href="/console/orders?q=o1&amp;merchant=m2"`)
-	if saved := b.confirmed(b.post(Root+"/wallet", "merchant", "m2", "key", "k1", "do", "credit", "amount", "5", "reference", "r1")); saved.at != Root+"/wallet?merchant=m2" {
-		t.Errorf("a top-up for m2 leads to %s", saved.at)
+	b.Get(Root+"/orders?q=o1").Has(t, English("choose.title"), `href="/console/orders?q=o1&amp;merchant=m2"`)
+	if saved := b.Confirmed(b.Post(Root+"/wallet", "merchant", "m2", "key", "k1", "do", "credit", "amount", "5", "reference", "r1")); saved.At != Root+"/wallet?merchant=m2" {
+		t.Errorf("a top-up for m2 leads to %s", saved.At)
 	}
 }
 
 func TestPhoneHasFiveTabsAndSettingsSevenEntries(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
-	s.addAdministrator()
-	s.must(s.As(s.sessions[0]).Merchant("m1").AssumeOwnership(t.Context()))
-	b := s.session(s.sessions[0])
-	document := readDocument(t, b.get(Root+settingsPath))
+	s := &FormSite{Site: NewSite(t)}
+	s.AddAdministrator()
+	s.Must(s.As(s.Sessions[0]).Merchant("m1").AssumeOwnership(t.Context()))
+	b := s.Session(s.Sessions[0])
+	document := ReadDocument(t, b.Get(Root+SettingsPath))
 	links := func(id string) (paths []string) {
-		for n := range document.find("id", id).Descendants() {
-			if n.Data == "a" && attribute(n.Parent, "class") != "desk" {
-				paths = append(paths, strings.TrimPrefix(attribute(n, "href"), Root+"/"))
+		for n := range document.Find("id", id).Descendants() {
+			if n.Data == "a" && Attribute(n.Parent, "class") != "desk" {
+				paths = append(paths, strings.TrimPrefix(Attribute(n, "href"), Root+"/"))
 			}
 		}
 		return paths

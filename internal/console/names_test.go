@@ -20,11 +20,11 @@ import (
 // merchant, codes, field names, digests and the IDs of logins. On a Chinese page none of them is prose.
 var internalWord = regexp.MustCompile(`\b(http|shop|webhook|inbox|sandbox|wechat|m1|[A-Z]+(_[A-Z]+)+|[a-z]+(_[a-z]+)+|[0-9a-f]{64}|SHA-256|login:\w+)\b|编号\w{12,}`)
 
-// staffText is a page's text without what is meant to be literal: links, code, form values and the
+// StaffText is a page's text without what is meant to be literal: links, code, form values and the
 // technical details of a payout's history.
-func staffText(n *html.Node) string {
+func StaffText(n *html.Node) string {
 	literal := []atom.Atom{atom.Code, atom.Pre, atom.Textarea, atom.Script, atom.Head}
-	if slices.Contains(literal, n.DataAtom) || attribute(n, "id") == "positions" {
+	if slices.Contains(literal, n.DataAtom) || Attribute(n, "id") == "positions" {
 		return ""
 	}
 	if n.Type == html.TextNode {
@@ -32,7 +32,7 @@ func staffText(n *html.Node) string {
 	}
 	var b strings.Builder
 	for child := range n.ChildNodes() {
-		b.WriteString(staffText(child) + " ")
+		b.WriteString(StaffText(child) + " ")
 	}
 	return b.String()
 }
@@ -46,54 +46,54 @@ func TestStaffSeeNames(t *testing.T) {
 		t.Skip("long: reads every page")
 	}
 	t.Parallel()
-	s, ctx := newFormSite(t, ledgerState{setUp: (*formSite).addLogins}), t.Context()
-	shop, err := s.platform().Get(ctx)
-	s.must(nil, err)
+	s, ctx := NewFormSite(t, LedgerState{SetUp: (*FormSite).AddLogins}), t.Context()
+	shop, err := s.Platform().Get(ctx)
+	s.Must(nil, err)
 	shop.Profile.Name = "灯笼茶铺"
-	s.must(s.platform().Change(ctx, patchOf(shop.Profile)))
-	login := s.As(s.sessions[0]).Merchant("m1")
-	s.must(nil, s.Orders(ctx, "own"))
+	s.Must(s.Platform().Change(ctx, patchOf(shop.Profile)))
+	login := s.As(s.Sessions[0]).Merchant("m1")
+	s.Must(nil, s.Orders(ctx, "own"))
 	asked, err := login.RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("2.00"), Reason: "shipping", OrderNo: "own"})
-	s.must(nil, err)
-	s.awaitStatus(asked.Value.PayoutNo, "PAID")
-	s.giveBack(asked.Value.PayoutNo)
-	confirmed := s.pay("o1", "12.30")
-	s.must(s.owner().Attach(ctx, confirmed, types.AttachmentUpload{Name: "lid.png", Content: pngFile(1)}))
-	s.addCase(confirmed)
-	s.refuse("o2")
+	s.Must(nil, err)
+	s.AwaitStatus(asked.Value.PayoutNo, "PAID")
+	s.GiveBack(asked.Value.PayoutNo)
+	confirmed := s.Pay("o1", "12.30")
+	s.Must(s.Owner().Attach(ctx, confirmed, types.AttachmentUpload{Name: "lid.png", Content: PngFile(1)}))
+	s.AddCase(confirmed)
+	s.Refuse("o2")
 	member, err := s.As(apitest.Platform).Members(ctx)
-	s.must(nil, err)
+	s.Must(nil, err)
 	var ids []string
 	for _, m := range member.Members {
-		ids = withThe(strings.TrimPrefix(m.Person, domain.PersonLogin), ids...)
+		ids = WithThe(strings.TrimPrefix(m.Person, domain.PersonLogin), ids...)
 	}
 
-	for _, as := range []client.Token{s.sessions[0], apitest.Agent, apitest.Finance} {
-		b := s.session(as)
-		b.lang = string(explain.Simplified)
+	for _, as := range []client.Token{s.Sessions[0], apitest.Agent, apitest.Finance} {
+		b := s.Session(as)
+		b.Lang = string(explain.Simplified)
 		queue := []string{Root + "/settings"}
 		for i := 0; i < len(queue); i++ {
-			page := readDocument(t, b.get(queue[i]))
-			if !strings.HasPrefix(page.header.Get("Content-Type"), "text/html") || strings.HasSuffix(page.at, "/file") {
+			page := ReadDocument(t, b.Get(queue[i]))
+			if !strings.HasPrefix(page.Header.Get("Content-Type"), "text/html") || strings.HasSuffix(page.At, "/file") {
 				continue
 			}
-			text := staffText(page.root)
+			text := StaffText(page.Root)
 			found := internalWord.FindAllString(text, -1)
 			if slices.ContainsFunc(ids, func(id string) bool { return strings.Contains(text, id) }) {
 				found = append(found, "a login's ID")
 			}
-			if len(found) > 0 && !technicalPages.MatchString(page.at) {
-				t.Errorf("%s shows %q", page.at, found)
+			if len(found) > 0 && !technicalPages.MatchString(page.At) {
+				t.Errorf("%s shows %q", page.At, found)
 			}
-			for n := range page.root.Descendants() {
-				to, _, _ := strings.Cut(attribute(n, "href"), "?")
+			for n := range page.Root.Descendants() {
+				to, _, _ := strings.Cut(Attribute(n, "href"), "?")
 				to, _, _ = strings.Cut(to, "#")
 				if n.DataAtom == atom.A && strings.HasPrefix(to, Root+"/") && !slices.Contains(queue, to) {
 					queue = append(queue, to)
 				}
 			}
 		}
-		if !slices.Contains(queue, payoutAddress(confirmed)) {
+		if !slices.Contains(queue, PayoutAddress(confirmed)) {
 			t.Errorf("the crawl reached only %q", queue)
 		}
 	}

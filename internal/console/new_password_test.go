@@ -12,6 +12,6 @@ func TestNewPasswordIsNoNumberOrRun(t *testing.T) {
 			t.Errorf("%q: got %v", password, err)
 		}
 	}
-	s := newTypingShop(t)
-	s.wang.act(Root+"/account", "password", "password", testPassword, "new_password", "123456789012").has(t, english("password.weak"))
+	s := NewTypingShop(t)
+	s.Wang.Act(Root+"/account", "password", "password", TestPassword, "new_password", "123456789012").Has(t, English("password.weak"))
 }

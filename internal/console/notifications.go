@@ -7,12 +7,12 @@ import (
 )
 
 // notificationsHandler lists the notification channels and tests them.
-var notificationsHandler = handler{
-	of: &notificationsPage, actions: []string{"test"},
-	get: func(v *visit) (any, error) { return showNotifications(v, &notificationsView{}) },
-	post: func(v *visit) (any, error) {
+var notificationsHandler = Handler{
+	Of: &NotificationsPage, Actions: []string{"test"},
+	Get: func(v *Visit) (any, error) { return showNotifications(v, &notificationsView{}) },
+	Post: func(v *Visit) (any, error) {
 		result := &notificationsView{}
-		tested, err := v.api.TestNotification(v.Context(), v.PostFormValue("channel"))
+		tested, err := v.API.TestNotification(v.Context(), v.PostFormValue("channel"))
 		if err == nil {
 			result.Tested, result.Result = v.PostFormValue("channel"), tested
 		}
@@ -22,17 +22,17 @@ var notificationsHandler = handler{
 }
 
 type notificationsView struct {
-	Form     *form
+	Form     *Form
 	Channels []types.NotificationChannel
 	Tested   string // name of the channel that Result is about
 	Result   types.TestResult
 }
 
-func showNotifications(v *visit, view *notificationsView) (any, error) {
-	all, err := v.api.NotificationChannels(v.Context())
+func showNotifications(v *Visit, view *notificationsView) (any, error) {
+	all, err := v.API.NotificationChannels(v.Context())
 	if err != nil {
 		return nil, err
 	}
-	view.Form, view.Channels = v.newForm(), all.Channels
+	view.Form, view.Channels = v.NewForm(), all.Channels
 	return view, nil
 }

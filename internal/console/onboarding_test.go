@@ -18,8 +18,8 @@ func TestStoryOnboarding(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	for _, l := range []look{{phone, "zh-Hant", false, true}, {desk, "zh-Hans", false, false}} {
-		s := newSiteWith(t, nil, nil)
+	for _, l := range []Look{{Width: Phone, Lang: "zh-Hant", Dark: false, Script: true}, {Width: Desk, Lang: "zh-Hans", Dark: false, Script: false}} {
+		s := NewSiteWith(t, nil, nil)
 		if err := s.Register(t.Context()); err != nil {
 			t.Fatal(err)
 		}
@@ -30,37 +30,37 @@ func TestStoryOnboarding(t *testing.T) {
 		if _, err := m.Credit(t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "bank-1"}); err != nil {
 			t.Fatal(err)
 		}
-		c := newChrome(t, s)
-		boss := c.tab(l)
-		boss.open("/console")
-		boss.pasteToken(apitest.Owner)
-		boss.sees(map[string]string{"zh-Hant": "小額打款服務協議", "zh-Hans": "小额打款服务协议"}[l.lang])
-		boss.sound("story-onboarding-1-agreement")
-		shown := ask[string](boss, `document.querySelector('[name=text_hash]').value`)
-		boss.choose(`[name=read]`)
-		boss.press(`button[value="open"]`)
-		boss.sees(say(explain.Lang(l.lang), "label.service.open"))
-		boss.sound("story-onboarding-2-open")
+		c := NewChrome(t, s)
+		boss := c.Tab(l)
+		boss.Open("/console")
+		boss.PasteToken(apitest.Owner)
+		boss.Sees(map[string]string{"zh-Hant": "小額打款服務協議", "zh-Hans": "小额打款服务协议"}[l.Lang])
+		boss.Sound("story-onboarding-1-agreement")
+		shown := Ask[string](boss, `document.querySelector('[name=text_hash]').value`)
+		boss.Choose(`[name=read]`)
+		boss.Press(`button[value="open"]`)
+		boss.Sees(Say(explain.Lang(l.Lang), "label.service.open"))
+		boss.Sound("story-onboarding-2-open")
 
-		boss.open("/console/team")
-		boss.fill("id", "mei")
-		boss.fill("phone", "13900139111")
-		boss.fill("daily", "200")
-		boss.sound("story-onboarding-3-quota")
-		boss.press(`button[value="add"]`)
-		boss.has(".badge.good")
+		boss.Open("/console/team")
+		boss.Fill("id", "mei")
+		boss.Fill("phone", "13900139111")
+		boss.Fill("daily", "200")
+		boss.Sound("story-onboarding-3-quota")
+		boss.Press(`button[value="add"]`)
+		boss.Has(".badge.good")
 
-		mei := c.tab(l)
-		mei.logIn("agent:m1:mei")
-		mei.open("/console/pay")
-		mei.fill("order", "o1")
-		mei.press(`form.line[role=search] button`)
-		mei.fill("amount", "8.88")
-		mei.choose(`.chips label`)
-		mei.press(`button[value="ask"]`)
-		mei.confirm(mei.payoutNo())
-		mei.has(".done")
-		mei.sound("story-onboarding-4-paid")
+		mei := c.Tab(l)
+		mei.LogIn("agent:m1:mei")
+		mei.Open("/console/pay")
+		mei.Fill("order", "o1")
+		mei.Press(`form.line[role=search] button`)
+		mei.Fill("amount", "8.88")
+		mei.Choose(`.chips label`)
+		mei.Press(`button[value="ask"]`)
+		mei.Confirm(mei.PayoutNo())
+		mei.Has(".done")
+		mei.Sound("story-onboarding-4-paid")
 
 		accepted := 0
 		for e, err := range m.Events(t.Context(), client.EventFilter{Types: []string{"AgreementAccepted"}}) {

@@ -10,7 +10,7 @@ import (
 
 // orderChangesHandler lists who added or replaced an order's account. It is apart from the order's
 // page, and not live, because it reads the merchant's whole stream.
-var orderChangesHandler = handler{of: &orderChangesPage, get: showOrderChanges}
+var orderChangesHandler = Handler{Of: &OrderChangesPage, Get: showOrderChanges}
 
 type orderChangesView struct {
 	OrderNo string
@@ -19,17 +19,19 @@ type orderChangesView struct {
 }
 
 type orderChange struct {
-	When             *moment
+	When             *Moment
 	By, What, Upload string
 }
 
-func (o *orderChangesView) title(v *visit) string { return v.say("order_changes.of", "no", o.OrderNo) }
+func (o *orderChangesView) PageTitle(v *Visit) string {
+	return v.Say("order_changes.of", "no", o.OrderNo)
+}
 
-func (o *orderChangesView) number() string { return o.OrderNo }
+func (o *orderChangesView) ShownNumber() string { return o.OrderNo }
 
-func showOrderChanges(v *visit) (any, error) {
+func showOrderChanges(v *Visit) (any, error) {
 	view := &orderChangesView{OrderNo: v.PathValue("order")}
-	for e, err := range v.merchant.Events(v.Context(), client.EventFilter{Types: []string{domain.TypeName(domain.OrdersChanged{})}}) {
+	for e, err := range v.Merchant.Events(v.Context(), client.EventFilter{Types: []string{domain.TypeName(domain.OrdersChanged{})}}) {
 		if err != nil {
 			return nil, err
 		}
@@ -39,12 +41,12 @@ func showOrderChanges(v *visit) (any, error) {
 		}
 		changed, _ := event.(domain.OrdersChanged) // the filter admits no other
 		if what := changeOf(&changed, view.OrderNo); what != "" {
-			view.Changes = append(view.Changes, orderChange{v.at(e.EffectiveAt), e.Actor, v.say("order_changes." + what), changed.Upload})
+			view.Changes = append(view.Changes, orderChange{v.At(e.EffectiveAt), e.Actor, v.Say("order_changes." + what), changed.Upload})
 		}
 	}
 	slices.Reverse(view.Changes)
-	if view.More = len(view.Changes) > ordersShown; view.More {
-		view.Changes = view.Changes[:ordersShown]
+	if view.More = len(view.Changes) > OrdersShown; view.More {
+		view.Changes = view.Changes[:OrdersShown]
 	}
 	return view, nil
 }

@@ -15,10 +15,10 @@ import (
 )
 
 // orderEditHandler adds one order, or corrects the one that its address names.
-var orderEditHandler = handler{
-	of: &orderEditPage, actions: []string{"save"},
-	get: showOrderEdit,
-	post: func(v *visit) (any, error) {
+var orderEditHandler = Handler{
+	Of: &OrderEditPage, Actions: []string{"save"},
+	Get: showOrderEdit,
+	Post: func(v *Visit) (any, error) {
 		shown, err := showOrderEdit(v)
 		view, ok := shown.(*orderEditView)
 		if !ok {
@@ -28,12 +28,12 @@ var orderEditHandler = handler{
 		if err != nil {
 			return view, err
 		}
-		return v.goTo(Root + "/orders/" + escape(no))
+		return v.GoTo(Root + "/orders/" + Escape(no))
 	},
 }
 
 type orderEditView struct {
-	Form    *form
+	Form    *Form
 	OrderNo string       // "" for a new order
 	New     string       // the number that was not found
 	Sample  *types.Money // has the order's currency
@@ -41,60 +41,60 @@ type orderEditView struct {
 	Was      map[string]string
 	Item     string
 	Customer string // masked
-	State    selectField
-	Account  accountFields
+	State    SelectField
+	Account  AccountFields
 }
 
-func (o *orderEditView) title(v *visit) string {
+func (o *orderEditView) PageTitle(v *Visit) string {
 	if o.OrderNo == "" {
-		return v.say("order_edit.add")
+		return v.Say("order_edit.add")
 	}
-	return v.say("order_edit.correct") + " " + o.OrderNo
+	return v.Say("order_edit.correct") + " " + o.OrderNo
 }
 
-func showOrderEdit(v *visit) (any, error) {
-	if !v.can("put-orders") { // that page says who can allow it
-		return redirect(Root + "/upload/orders"), nil
+func showOrderEdit(v *Visit) (any, error) {
+	if !v.Can("put-orders") { // that page says who can allow it
+		return Redirect(Root + "/upload/orders"), nil
 	}
 	view := &orderEditView{
-		Form: v.newForm(), OrderNo: v.FormValue("order"), Sample: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
-		Was:     map[string]string{"total": "", "refunded": "", "state": domain.OrderCompleted, "placed": v.c.now().In(v.zone).Format(time.DateOnly)},
-		Account: newAccountFields(v, nil), New: v.URL.Query().Get("new"),
+		Form: v.NewForm(), OrderNo: v.FormValue("order"), Sample: &types.Money{Amount: "0", Currency: v.About.Profile.Currency},
+		Was:     map[string]string{"total": "", "refunded": "", "state": domain.OrderCompleted, "placed": v.Console.Now().In(v.Zone).Format(time.DateOnly)},
+		Account: NewAccountFields(v, nil), New: v.URL.Query().Get("new"),
 	}
-	if hasCondition(v, "restore_unchecked") { // with today's date, a lost order would pass for a new one
+	if HasCondition(v, "restore_unchecked") { // with today's date, a lost order would pass for a new one
 		view.Was["placed"] = ""
 	}
 	if view.OrderNo != "" {
-		o, err := v.merchant.Order(v.Context(), view.OrderNo)
+		o, err := v.Merchant.Order(v.Context(), view.OrderNo)
 		if err != nil {
 			return nil, err
 		}
 		view.OrderNo = o.OrderNo // the address may have another of its numbers
-		view.Account = newAccountFields(v, o.PayeeKinds)
+		view.Account = NewAccountFields(v, o.PayeeKinds)
 		view.Item, view.Customer, view.Sample = o.Item, o.Customer, cmp.Or(o.Paid, view.Sample)
 		view.Was = map[string]string{"total": view.Sample.Amount, "refunded": o.Refunded.Amount, "state": o.State, "placed": ""}
 		if o.PlacedAt != nil {
-			view.Was["placed"] = o.PlacedAt.In(v.zone).Format(time.DateOnly)
+			view.Was["placed"] = o.PlacedAt.In(v.Zone).Format(time.DateOnly)
 		}
 	}
 	states := []string{domain.OrderPaid, domain.OrderShipped, domain.OrderCompleted, domain.OrderCancelled, domain.OrderRefunded}
-	view.State = selectField{Name: "state", Label: v.say("upload.field.state"), Value: view.Was["state"]}
+	view.State = SelectField{Name: "state", Label: v.Say("upload.field.state"), Value: view.Was["state"]}
 	if !slices.Contains(states, view.State.Value) { // the source's own word
 		states = slices.Insert(states, 0, view.State.Value)
 	}
 	for _, state := range states {
-		label := cmp.Or(orderState(v, state), "–")
+		label := cmp.Or(OrderState(v, state), "–")
 		if state == domain.OrderRefundedUnshipped { // or two choices would read "Refunded"
-			label = capital(v.lang, v.label("order_state", state))
+			label = Capital(v.Lang, v.Label("order_state", state))
 		}
-		view.State.Choices = append(view.State.Choices, keyValue{state, label})
+		view.State.Choices = append(view.State.Choices, KeyValue{Key: state, Value: label})
 	}
 	return view, nil
 }
 
 // save stores the form, and returns the order's number.
-func (o *orderEditView) save(v *visit) (string, error) {
-	e, err := v.editIn("content", o)
+func (o *orderEditView) save(v *Visit) (string, error) {
+	e, err := v.EditIn("content", o)
 	if err != nil {
 		return "", err
 	}
@@ -103,72 +103,72 @@ func (o *orderEditView) save(v *visit) (string, error) {
 		return "", err
 	}
 	if o.OrderNo == "" {
-		switch known, err := v.merchant.Order(v.Context(), put.OrderNo); {
+		switch known, err := v.Merchant.Order(v.Context(), put.OrderNo); {
 		case err == nil && known.Paid != nil:
-			return "", v.wrongField("order_no", "order_edit.exists")
+			return "", v.WrongField("order_no", "order_edit.exists")
 		case err != nil && !client.IsNotFound(err):
 			return "", err
 		}
 	}
-	stored, err := v.merchant.PutOrders(v.Context(), []types.OrderPut{put})
-	if rejectsField(err, "refunded") {
-		return "", v.wrongField("refunded", "order_edit.over_refunded")
+	stored, err := v.Merchant.PutOrders(v.Context(), []types.OrderPut{put})
+	if RejectsField(err, "refunded") {
+		return "", v.WrongField("refunded", "order_edit.over_refunded")
 	}
 	if err == nil && stored.Older+stored.Protected+stored.Unknown > 0 {
-		err = v.wrong("order_edit.overruled")
+		err = v.Wrong("order_edit.overruled")
 	}
 	return put.OrderNo, err
 }
 
 // update is the form as an update that keeps whatever was not changed.
-func (o *orderEditView) update(e *edit) (put types.OrderPut, err error) {
-	v := e.form
-	put = types.OrderPut{OrderNo: cmp.Or(o.OrderNo, pasted.Number(v.text("order_no"))), Merge: &types.OrderMerge{Keep: []string{"completed_at", "version"}}}
+func (o *orderEditView) update(e *Edit) (put types.OrderPut, err error) {
+	v := e.Form
+	put = types.OrderPut{OrderNo: cmp.Or(o.OrderNo, pasted.Number(v.Text("order_no"))), Merge: &types.OrderMerge{Keep: []string{"completed_at", "version"}}}
 	put.Merge.Correction = true
-	put.Total, put.State, put.Item, put.Customer = *o.Sample, v.text("state"), v.text("item"), v.text("customer_account")
+	put.Total, put.State, put.Item, put.Customer = *o.Sample, v.Text("state"), v.Text("item"), v.Text("customer_account")
 	switch {
 	case put.OrderNo == "":
-		return put, v.wrongField("order_no", "order_edit.number")
+		return put, v.WrongField("order_no", "order_edit.number")
 	case put.Customer != "" && !person.Identifies(put.Customer):
-		return put, v.wrongField("customer_account", "pay.customer.missing")
+		return put, v.WrongField("customer_account", "pay.customer.missing")
 	case put.Customer == "":
 		put.Merge.Keep = append(put.Merge.Keep, "customer")
 	}
-	if put.Payee, err = o.Account.payee(v); err != nil {
+	if put.Payee, err = o.Account.Payee(v); err != nil {
 		return put, err
 	} else if put.Payee == "" {
 		put.Merge.Keep = append(put.Merge.Keep, "payee")
 	}
 	changed := func(field, fact string) bool {
-		same := !e.changed(field)
+		same := !e.Changed(field)
 		if same {
 			put.Merge.Keep = append(put.Merge.Keep, fact)
 		}
 		return !same
 	}
-	now := v.c.now()
+	now := v.Console.Now()
 	if state, refunded := changed("state", "state"), changed("refunded", "refunded"); o.OrderNo != "" && (state || refunded) {
 		put.ChangedAt = &now // only a newer update lowers a refund or revives an order
 	} else {
 		put.Merge.Keep = append(put.Merge.Keep, "changed_at")
 	}
 	if changed("total", "total") {
-		if put.Total, err = money(v, v.text("total")); err != nil {
+		if put.Total, err = Money(v, v.Text("total")); err != nil {
 			return put, err
 		}
 		put.Total.Currency = o.Sample.Currency
 	}
 	refunded := types.Money{Amount: "0"}
-	if text := v.text("refunded"); strings.Trim(text, "0.。") != "" {
-		if refunded, err = money(v, text); err != nil {
+	if text := v.Text("refunded"); strings.Trim(text, "0.。") != "" {
+		if refunded, err = Money(v, text); err != nil {
 			return put, err
 		}
 	}
 	refunded.Currency, put.Refunded = o.Sample.Currency, &refunded
 	if changed("placed", "placed_at") {
-		day, _, err := localday.Bounds(v.text("placed"), v.zone)
+		day, _, err := localday.Bounds(v.Text("placed"), v.Zone)
 		if err != nil || day.After(now) {
-			return put, v.wrongField("placed", "order_edit.placed")
+			return put, v.WrongField("placed", "order_edit.placed")
 		}
 		put.PlacedAt = &day
 	}

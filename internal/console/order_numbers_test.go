@@ -12,8 +12,8 @@ import (
 )
 
 // splitOrder makes o1 a part of W9001, which shares a parcel with another order.
-func splitOrder(s *site) {
-	s.t.Helper()
+func splitOrder(s *Site) {
+	s.T.Helper()
 	order := func(no, customer string, other, tracking []string) types.OrderPut {
 		facts := types.OrderFacts{Customer: customer, Item: "Goods of " + no, Total: apitest.CNY("80.00"), OtherNumbers: &other, TrackingNumbers: &tracking}
 		return types.OrderPut{OrderNo: no, OrderFacts: facts}
@@ -23,61 +23,61 @@ func splitOrder(s *site) {
 		order("W9002", "小雨爱喝茶", []string{}, []string{"SF200"}),
 		order("W9003", "mona", []string{"W9002"}, []string{}),
 	}
-	if _, err := s.As(apitest.Platform).Merchant("m1").PutOrders(s.t.Context(), orders); err != nil {
-		s.t.Fatal(err)
+	if _, err := s.As(apitest.Platform).Merchant("m1").PutOrders(s.T.Context(), orders); err != nil {
+		s.T.Fatal(err)
 	}
 }
 
 func TestPayFindsAnyNumber(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	paid := s.pay("o1", "12.00")
+	s := NewSite(t)
+	paid := s.Pay("o1", "12.00")
 	splitOrder(s)
-	b := s.upToDate(apitest.Agent)
-	find := func(text string) shown { return b.get(Root + "/pay?find=yes&order=" + url.QueryEscape(text)) }
+	b := s.UpToDate(apitest.Agent)
+	find := func(text string) Shown { return b.Get(Root + "/pay?find=yes&order=" + url.QueryEscape(text)) }
 	for _, text := range []string{"w9001", "o1", "运单号 sf100"} {
-		find(text).has(t, "Goods of W9001", `name="order" value="W9001"`, paid)
+		find(text).Has(t, "Goods of W9001", `name="order" value="W9001"`, paid)
 	}
 	for text, orders := range map[string][]string{"SF200": {"W9001", "W9002"}, "W9002": {"W9002", "W9003"}, "爱喝": {"W9002"}} {
 		page := find(text)
-		page.lacks(t, `name="amount"`)
+		page.Lacks(t, `name="amount"`)
 		for _, no := range orders {
-			page.has(t, "/pay?order="+no)
+			page.Has(t, "/pay?order="+no)
 		}
 	}
-	b.get(Root+"/pay?order=W9002").has(t, `name="amount"`)
-	b.get(Root+"/orders/SF100").has(t, "SF200", paid)
-	s.as(apitest.Owner).get(Root+"/pay?find=yes&order=W7777").has(t, `class="button main" href="/console/edit/order?new=W7777"`)
+	b.Get(Root+"/pay?order=W9002").Has(t, `name="amount"`)
+	b.Get(Root+"/orders/SF100").Has(t, "SF200", paid)
+	s.BrowserAs(apitest.Owner).Get(Root+"/pay?find=yes&order=W7777").Has(t, `class="button main" href="/console/edit/order?new=W7777"`)
 }
 
 func TestUnpaidPayoutOfAPartIsReplaced(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.returned("o1", "12.00", "shipping")
+	s := NewSite(t)
+	no := s.Returned("o1", "12.00", "shipping")
 	splitOrder(s)
-	s.upToDate(apitest.Agent).get(Root+"/pay?order=W9001").has(t, `value="`+no)
-	s.as(apitest.Agent).get(Root+"/pay?order=o1&from="+no).lacks(t, english("pay.replaces.unrelated", "payout", no))
-	again := s.ask(apitest.Agent, types.PayoutRequest{OrderNo: "W9001", Money: apitest.CNY("12.00"), Reason: "shipping"})
-	if got := s.payout(again.PayoutNo); got.Replaces != no {
+	s.UpToDate(apitest.Agent).Get(Root+"/pay?order=W9001").Has(t, `value="`+no)
+	s.BrowserAs(apitest.Agent).Get(Root+"/pay?order=o1&from="+no).Lacks(t, English("pay.replaces.unrelated", "payout", no))
+	again := s.Ask(apitest.Agent, types.PayoutRequest{OrderNo: "W9001", Money: apitest.CNY("12.00"), Reason: "shipping"})
+	if got := s.Payout(again.PayoutNo); got.Replaces != no {
 		t.Errorf("the same request on the main order replaces %q, want %s", got.Replaces, no)
 	}
 }
 
 func TestPanelFindsAnyNumber(t *testing.T) {
 	t.Parallel()
-	s := newPanelSite(t, deskOrigin)
-	splitOrder(s.formSite.site)
-	b := s.frame(credentialFor(s.link("SF200")))
-	b.get("/console/pay").hasStatus(t, 200).has(t, `id="which"`, "/pay?order=W9001", "/pay?order=W9002")
-	b.get("/console/pay?order=W9003").hasStatus(t, 403)
-	own := b.post("/console/pay", "key", "k", "do", "ask", "order", "W9002", "amount", "1.00", "reason", "shipping").hasStatus(t, 200).at
-	b.get(own).hasStatus(t, 200).has(t, "W9002")
-	s.frame(credentialFor(s.link("sf100"))).get("/console/pay").has(t, "Goods of W9001")
+	s := NewPanelSite(t, DeskOrigin)
+	splitOrder(s.FormSite.Site)
+	b := s.Frame(CredentialFor(s.Link("SF200")))
+	b.Get("/console/pay").HasStatus(t, 200).Has(t, `id="which"`, "/pay?order=W9001", "/pay?order=W9002")
+	b.Get("/console/pay?order=W9003").HasStatus(t, 403)
+	own := b.Post("/console/pay", "key", "k", "do", "ask", "order", "W9002", "amount", "1.00", "reason", "shipping").HasStatus(t, 200).At
+	b.Get(own).HasStatus(t, 200).Has(t, "W9002")
+	s.Frame(CredentialFor(s.Link("sf100"))).Get("/console/pay").Has(t, "Goods of W9001")
 }
 
 func TestPayOffersNoFormForAStoppedPart(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	platform := s.As(apitest.Platform).Merchant("m1")
 	if _, err := platform.SetOrderUploads(t.Context(), true); err != nil {
 		t.Fatal(err)
@@ -91,7 +91,7 @@ func TestPayOffersNoFormForAStoppedPart(t *testing.T) {
 	if _, err := platform.RequestPayout(t.Context(), request, client.As("owner")); err == nil {
 		t.Fatal("a cancelled part is paid")
 	}
-	b := s.upToDate(apitest.Agent)
-	b.get(Root+"/pay?order=W1-1").lacks(t, `name="amount"`)
-	b.get(Root+"/pay?order=W1-2").has(t, `name="amount"`)
+	b := s.UpToDate(apitest.Agent)
+	b.Get(Root+"/pay?order=W1-1").Lacks(t, `name="amount"`)
+	b.Get(Root+"/pay?order=W1-2").Has(t, `name="amount"`)
 }

@@ -12,62 +12,64 @@ import (
 )
 
 // ordersHandler lists the stored orders, and finds them by number or customer.
-var ordersHandler = handler{
-	of: &ordersPage,
-	get: func(v *visit) (any, error) {
+var ordersHandler = Handler{
+	Of: &OrdersPage,
+	Get: func(v *Visit) (any, error) {
 		q := v.URL.Query()
-		view := &ordersView{Text: pasted.Number(q.Get("q")), Upload: v.open(&orderUploadPage), Add: v.can("put-orders"), Past: v.open(&elsewhereUploadPage)}
+		view := &ordersView{Text: pasted.Number(q.Get("q")), Upload: v.Open(&OrderUploadPage), Add: v.Can("put-orders"), Past: v.Open(&ElsewhereUploadPage)}
 		if err := view.readPeriod(v); err != nil {
 			return view, err
 		}
-		page, err := v.merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: ordersShown, Cursor: q.Get(cursorParameter)}, client.PlacedOn(view.From, view.To))
+		page, err := v.Merchant.SearchOrders(v.Context(), view.Text, client.Page{Limit: OrdersShown, Cursor: q.Get(CursorParameter)}, client.PlacedOn(view.From, view.To))
 		if err != nil {
 			return view, err
 		}
 		for _, o := range page.Orders {
-			view.Rows = append(view.Rows, newOrderRow(v, o))
+			view.Rows = append(view.Rows, NewOrderRow(v, o))
 		}
-		view.Pager = v.newPager(page.Next)
-		view.Head = pageHead(len(view.Rows), view.Pager)
+		view.Pager = v.NewPager(page.Next)
+		view.Head = PageHead(len(view.Rows), view.Pager)
 		return view, view.addSales(v)
 	},
 }
 
-const ordersShown = 50
+const OrdersShown = 50 // OrdersShown limits a page of orders.
 
 type ordersView struct {
 	Text        string
 	From, To    string
-	Periods     []choice
-	Head        *tableHead
-	Rows        []orderRow
-	Pager       *pager
+	Periods     []Choice
+	Head        *TableHead
+	Rows        []OrderRow
+	Pager       *Pager
 	Upload, Add bool // the person may
 	Past        bool // they may upload past compensations
 }
 
-type orderRow struct {
+// OrderRow is an order in a list.
+type OrderRow struct {
 	types.StoredOrder
-	Placed *moment
+	Placed *Moment
 	Status string
 	Pay    bool   // the person may
 	Closed bool   // its state allows no payout
 	Shop   string // its merchant, in a list of several
 }
 
-func newOrderRow(v *visit, o types.StoredOrder) orderRow {
-	row := orderRow{StoredOrder: o, Placed: v.at(o.PlacedAt), Status: orderState(v, o.State), Pay: v.caller.Merchant != "" && v.can("request-payout")}
-	row.Closed = row.Pay && stateDenied(v, o.State)
+// NewOrderRow describes an order for a list.
+func NewOrderRow(v *Visit, o types.StoredOrder) OrderRow {
+	row := OrderRow{StoredOrder: o, Placed: v.At(o.PlacedAt), Status: OrderState(v, o.State), Pay: v.Caller.Merchant != "" && v.Can("request-payout")}
+	row.Closed = row.Pay && StateDenied(v, o.State)
 	return row
 }
 
-// stateDenied reports whether the policy pays nothing for an order in a state. A state that only
+// StateDenied reports whether the policy pays nothing for an order in a state. A state that only
 // the policy's own words explain is left to the request.
-func stateDenied(v *visit, state string) bool {
+func StateDenied(v *Visit, state string) bool {
 	if state == domain.OrderUnreadable || state == domain.OrderOutdated {
 		return true
 	}
-	p, err := v.nextPolicy()
+	p, err := v.NextPolicy()
 	if err != nil {
 		return false
 	}
@@ -83,52 +85,52 @@ func stateDenied(v *visit, state string) bool {
 	return slices.Contains(p.OrderStatesDenied, state)
 }
 
-// orderState translates a state that the ledger knows, and leaves any other as the source wrote it.
-func orderState(v *visit, state string) string {
-	if code := domain.OrderState(state); hasText("label.order_state." + code) {
-		return capital(v.lang, v.label("order_state", code))
+// OrderState translates a state that the ledger knows, and leaves any other as the source wrote it.
+func OrderState(v *Visit, state string) string {
+	if code := domain.OrderState(state); HasText("label.order_state." + code) {
+		return Capital(v.Lang, v.Label("order_state", code))
 	}
 	return state
 }
 
 // orderHandler is one order with its refunds and payouts.
-var orderHandler = handler{
-	of: &orderPage,
-	get: func(v *visit) (any, error) {
-		o, err := v.merchant.Order(v.Context(), v.PathValue("order"))
+var orderHandler = Handler{
+	Of: &OrderPage,
+	Get: func(v *Visit) (any, error) {
+		o, err := v.Merchant.Order(v.Context(), v.PathValue("order"))
 		if err != nil {
 			return nil, err
 		}
-		view := &orderView{Order: o, Status: orderState(v, cmp.Or(o.StateRead, o.State)), Placed: v.at(o.PlacedAt), Completed: v.at(o.CompletedAt), Pay: v.open(&payPage), Edit: v.can("put-orders")}
-		view.Changes, view.Pay = v.open(&orderChangesPage), view.Pay && !stateDenied(v, cmp.Or(o.StateRead, o.State))
-		view.Elsewhere, view.MayRecord = elsewhereRows(v, o.PaidElsewhere), v.open(&paidElsewherePage)
-		view.Form, view.MayWithdraw = v.newForm(), view.MayRecord && v.can("withdraw-paid-elsewhere")
-		unlisted := minorOf(types.Sum(o.Refunded))
+		view := &orderView{Order: o, Status: OrderState(v, cmp.Or(o.StateRead, o.State)), Placed: v.At(o.PlacedAt), Completed: v.At(o.CompletedAt), Pay: v.Open(&PayPage), Edit: v.Can("put-orders")}
+		view.Changes, view.Pay = v.Open(&OrderChangesPage), view.Pay && !StateDenied(v, cmp.Or(o.StateRead, o.State))
+		view.Elsewhere, view.MayRecord = ElsewhereRows(v, o.PaidElsewhere), v.Open(&PaidElsewherePage)
+		view.Form, view.MayWithdraw = v.NewForm(), view.MayRecord && v.Can("withdraw-paid-elsewhere")
+		unlisted := MinorOf(types.Sum(o.Refunded))
 		for _, r := range o.Refunds {
-			view.Refunds = append(view.Refunds, refundRow{r.Reference, r.Money, v.at(r.At)})
-			unlisted -= minorOf(r.Money)
+			view.Refunds = append(view.Refunds, refundRow{r.Reference, r.Money, v.At(r.At)})
+			unlisted -= MinorOf(r.Money)
 		}
 		if unlisted > 0 {
-			stated := minor(unlisted, domain.Currency(o.Refunded.Currency))
-			view.Refunds = append(view.Refunds, refundRow{Reference: v.say("order.refund.stated"), Money: types.Sum(stated)})
+			stated := Minor(unlisted, domain.Currency(o.Refunded.Currency))
+			view.Refunds = append(view.Refunds, refundRow{Reference: v.Say("order.refund.stated"), Money: types.Sum(stated)})
 		}
 		filter := client.PayoutFilter{OrderNo: o.OrderNo}
-		payouts, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown, Cursor: v.URL.Query().Get(cursorParameter)})
+		payouts, err := v.Merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: OrdersShown, Cursor: v.URL.Query().Get(CursorParameter)})
 		if err == nil && payouts.Next == "" {
-			payouts.Payouts, err = withPayoutsOfParts(v, payouts.Payouts, &o, client.PayoutFilter{})
+			payouts.Payouts, err = WithPayoutsOfParts(v, payouts.Payouts, &o, client.PayoutFilter{})
 		}
 		for _, p := range payouts.Payouts {
-			view.Payouts = append(view.Payouts, orderPayout{p, v.at(p.RequestedAt)})
+			view.Payouts = append(view.Payouts, orderPayout{p, v.At(p.RequestedAt)})
 		}
-		view.Pager = v.newPager(payouts.Next)
+		view.Pager = v.NewPager(payouts.Next)
 		return view, err
 	},
 }
 
-// withPayoutsOfParts appends the payouts that were requested under an order's other numbers.
-func withPayoutsOfParts(v *visit, all []types.Payout, o *types.Order, filter client.PayoutFilter) ([]types.Payout, error) {
+// WithPayoutsOfParts appends the payouts that were requested under an order's other numbers.
+func WithPayoutsOfParts(v *Visit, all []types.Payout, o *types.Order, filter client.PayoutFilter) ([]types.Payout, error) {
 	for _, filter.OrderNo = range o.Parts {
-		page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: ordersShown})
+		page, err := v.Merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: OrdersShown})
 		if err != nil {
 			return nil, err
 		}
@@ -140,32 +142,32 @@ func withPayoutsOfParts(v *visit, all []types.Payout, o *types.Order, filter cli
 type orderView struct {
 	types.Order
 	Status            string
-	Placed, Completed *moment
+	Placed, Completed *Moment
 	Refunds           []refundRow
 	Payouts           []orderPayout
-	Pager             *pager
+	Pager             *Pager
 	Pay, Edit         bool // the person may
 	Changes           bool // the person may read who changed it
-	Elsewhere         []elsewhereRow
+	Elsewhere         []ElsewhereRow
 	MayRecord         bool // what was paid elsewhere
 	MayWithdraw       bool
-	Form              *form
+	Form              *Form
 }
 
 type refundRow struct {
 	Reference string
 	Money     types.Sum
-	At        *moment
+	At        *Moment
 }
 
 type orderPayout struct {
 	types.Payout
-	Requested *moment
+	Requested *Moment
 }
 
-func (o *orderView) title(v *visit) string { return v.say("order.title") + " " + o.OrderNo }
+func (o *orderView) PageTitle(v *Visit) string { return v.Say("order.title") + " " + o.OrderNo }
 
-func (o *orderView) number() string { return o.OrderNo }
+func (o *orderView) ShownNumber() string { return o.OrderNo }
 
 // orderTail names a long order number by its last digits, as staff and customers do.
 func orderTail(lang explain.Lang, no string) string {
@@ -174,5 +176,5 @@ func orderTail(lang explain.Lang, no string) string {
 	if len(characters) <= short {
 		return no
 	}
-	return say(lang, "parts.order_tail", "digits", string(characters[len(characters)-digits:]))
+	return Say(lang, "parts.order_tail", "digits", string(characters[len(characters)-digits:]))
 }

@@ -1,4 +1,4 @@
 package console
 
-// ordersScreen has the pages.
-var ordersScreen = screen{templates: templateFiles, handlers: []handler{orderChangesHandler, orderEditHandler, ordersHandler, orderHandler, paidElsewhereHandler}}
+// OrdersScreen has the pages.
+var OrdersScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{orderChangesHandler, orderEditHandler, ordersHandler, orderHandler, paidElsewhereHandler}}

@@ -20,19 +20,19 @@ type shopLink struct {
 	heading      string
 }
 
-func (l *shopLink) title(*visit) string { return l.heading }
+func (l *shopLink) PageTitle(*Visit) string { return l.heading }
 
 func (s *otherShop) link(address, heading string) *shopLink {
-	return &shopLink{Href: withMerchant(address, s.merchant.ID()), Action: s.say("elsewhere.open", "shop", s.shopName()), Role: s.role, heading: heading}
+	return &shopLink{Href: WithMerchant(address, s.Merchant.ID()), Action: s.Say("elsewhere.open", "shop", s.ShopName()), Role: s.Role, heading: heading}
 }
 
-// shopOfPayout returns the other shop that has a payout, or nil.
-func (v *visit) shopOfPayout(no string) *otherShop {
+// ShopOfPayout returns the other shop that has a payout, or nil.
+func (v *Visit) ShopOfPayout(no string) *otherShop {
 	if !domain.IsPayoutNo(no) {
 		return nil
 	}
-	for _, shop := range v.otherShops() {
-		if _, err := shop.merchant.Payout(v.Context(), no); err == nil {
+	for _, shop := range v.OtherShops() {
+		if _, err := shop.Merchant.Payout(v.Context(), no); err == nil {
 			return &shop
 		}
 	}
@@ -40,23 +40,23 @@ func (v *visit) shopOfPayout(no string) *otherShop {
 }
 
 // showNotFound leads to the shop that has the page's payout, if there is one.
-func (v *visit) showNotFound(err error) {
-	shop := v.shopOfPayout(cmp.Or(strings.ToUpper(v.PathValue("payout")), domain.PayoutOfDispute(v.caseID())))
+func (v *Visit) showNotFound(err error) {
+	shop := v.ShopOfPayout(cmp.Or(strings.ToUpper(v.PathValue("payout")), domain.PayoutOfDispute(v.CaseID())))
 	if shop == nil {
-		v.show(http.StatusNotFound, "nothing", nil, err)
+		v.Show(http.StatusNotFound, "nothing", nil, err)
 		return
 	}
-	v.show(http.StatusNotFound, "nothing", shop.link(v.URL.EscapedPath(), v.say("elsewhere.payout", "shop", shop.shopName())), nil)
+	v.Show(http.StatusNotFound, "nothing", shop.link(v.URL.EscapedPath(), v.Say("elsewhere.payout", "shop", shop.ShopName())), nil)
 }
 
 // refuseOtherMerchantsForm leads back to the form, if the person works for its shop.
-func (v *visit) refuseOtherMerchantsForm() {
+func (v *Visit) refuseOtherMerchantsForm() {
 	var back any
 	name := v.postedMerchant()
-	for _, shop := range v.otherShops() {
-		if shop.merchant.ID() == v.postedMerchant() {
-			back, name = shop.link(v.address(), v.say("nothing.title")), shop.shopName()
+	for _, shop := range v.OtherShops() {
+		if shop.Merchant.ID() == v.postedMerchant() {
+			back, name = shop.link(v.Address(), v.Say("nothing.title")), shop.ShopName()
 		}
 	}
-	v.show(http.StatusUnprocessableEntity, "nothing", back, v.wrong("problem.merchant", "merchant", name))
+	v.Show(http.StatusUnprocessableEntity, "nothing", back, v.Wrong("problem.merchant", "merchant", name))
 }

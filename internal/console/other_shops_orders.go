@@ -12,13 +12,13 @@ import (
 // also use the same numbers, so these are warnings. A shop that cannot be read gives none.
 
 // shopWithOrders names another shop of the person that has an order of a preview, or returns "".
-func shopWithOrders(v *visit, preview [][]string) string {
-	for _, shop := range v.otherShops() {
+func shopWithOrders(v *Visit, preview [][]string) string {
+	for _, shop := range v.OtherShops() {
 		for _, row := range preview {
-			found, err := shop.merchant.SearchOrders(v.Context(), row[0], client.Page{Limit: 1})
+			found, err := shop.Merchant.SearchOrders(v.Context(), row[0], client.Page{Limit: 1})
 			same := func(o types.StoredOrder) bool { return o.OrderNo == row[0] && o.Merchant != "" }
 			if err == nil && slices.ContainsFunc(found.Orders, same) {
-				return shop.shopName()
+				return shop.ShopName()
 			}
 		}
 	}
@@ -26,12 +26,12 @@ func shopWithOrders(v *visit, preview [][]string) string {
 }
 
 // shopThatPaid names another shop of the person that has a paid or open payout on an order, or returns "".
-func shopThatPaid(v *visit, orderNo string) string {
-	filter := client.PayoutFilter{OrderNo: orderNo, Statuses: slices.Concat(openStates(), []string{string(domain.Paid)})}
-	for _, shop := range v.otherShops() {
-		found, err := shop.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+func shopThatPaid(v *Visit, orderNo string) string {
+	filter := client.PayoutFilter{OrderNo: orderNo, Statuses: slices.Concat(OpenStates(), []string{string(domain.Paid)})}
+	for _, shop := range v.OtherShops() {
+		found, err := shop.Merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
 		if err == nil && len(found.Payouts) > 0 {
-			return shop.shopName()
+			return shop.ShopName()
 		}
 	}
 	return ""

@@ -16,44 +16,44 @@ import (
 )
 
 // addShop registers a merchant whose owner has no login.
-func addShop(s *clearingSite, id string) client.Merchant {
+func addShop(s *ClearingSite, id string) client.Merchant {
 	m := s.As(apitest.Platform).Merchant(id)
-	s.must(m.Put(s.t.Context(), types.MerchantPut{
+	s.Must(m.Put(s.T.Context(), types.MerchantPut{
 		Profile: types.MerchantProfile{Name: "Shop " + id, Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "UTC", Currency: "CNY", Policy: "standard"},
 		Owner:   &types.Operator{ID: "other", Phone: "+8613600136000"},
 	}))
 	return m
 }
 
-func addOwnShop(s *clearingSite, id string) client.Merchant {
+func addOwnShop(s *ClearingSite, id string) client.Merchant {
 	m := addShop(s, id)
-	s.wang.expect(s.wang.get("/console/platform/merchants/"+id), "/console/platform/merchants/", `value="own"`)
-	s.wang.confirmed(s.wang.post("/console/platform/merchants/"+id, "key", client.NewKey(), "do", "own"))
+	s.Wang.Expect(s.Wang.Get("/console/platform/merchants/"+id), "/console/platform/merchants/", `value="own"`)
+	s.Wang.Confirmed(s.Wang.Post("/console/platform/merchants/"+id, "key", client.NewKey(), "do", "own"))
 	return m
 }
 
 func TestRightsFollowTheOwnerOfAllShops(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	s.must(s.owner().SetSMSCover(t.Context(), types.SMSCover{Total: apitest.CNY("0.00")}))
-	link, err := s.owner().InviteMember(t.Context(), types.MemberInvite{Role: "finance", Account: "fay"})
-	s.must(nil, err)
-	fay, _ := s.join(link.Path, "fay")
-	ask := func() shown { return s.ask(s.wang, "100.00", "merchant", "m1") }
-	check := func(when string, code shown, sole bool) {
+	s := NewClearingSite(t)
+	s.Must(s.Owner().SetSMSCover(t.Context(), types.SMSCover{Total: apitest.CNY("0.00")}))
+	link, err := s.Owner().InviteMember(t.Context(), types.MemberInvite{Role: "finance", Account: "fay"})
+	s.Must(nil, err)
+	fay, _ := s.Join(link.Path, "fay")
+	ask := func() Shown { return s.Ask(s.Wang, "100.00", "merchant", "m1") }
+	check := func(when string, code Shown, sole bool) {
 		t.Helper()
-		page := s.enterCode(s.wang, code)
-		if c := s.conclusion(page); c.SelfApproved != sole || (c.State == domain.AwaitingApproval) == sole {
+		page := s.EnterCode(s.Wang, code)
+		if c := s.ConclusionOf(page); c.SelfApproved != sole || (c.State == domain.AwaitingApproval) == sole {
 			t.Errorf("%s, the owner's payout is %s", when, c.State)
 		}
-		todo := s.wang.get("/console/todo?merchant=m1")
-		if strings.Contains(page.html, `value="approve"`) || !sole && strings.Contains(todo.html, `value="approve"`) {
+		todo := s.Wang.Get("/console/todo?merchant=m1")
+		if strings.Contains(page.HTML, `value="approve"`) || !sole && strings.Contains(todo.HTML, `value="approve"`) {
 			t.Errorf("%s, the owner is offered an approval", when)
 		}
-		if upload := fay.get("/console/upload/statement?merchant=m1"); (upload.status == http.StatusOK) != sole {
-			t.Errorf("%s, the accountant's upload has status %d", when, upload.status)
+		if upload := fay.Get("/console/upload/statement?merchant=m1"); (upload.Status == http.StatusOK) != sole {
+			t.Errorf("%s, the accountant's upload has status %d", when, upload.Status)
 		}
-		if wallet := fay.get("/console/wallet?merchant=m2"); strings.Contains(wallet.html, "Shop m2") != sole {
+		if wallet := fay.Get("/console/wallet?merchant=m2"); strings.Contains(wallet.HTML, "Shop m2") != sole {
 			t.Errorf("%s, the accountant sees the other shop: %t", when, !sole)
 		}
 	}
@@ -63,143 +63,143 @@ func TestRightsFollowTheOwnerOfAllShops(t *testing.T) {
 	requested := ask()
 	addShop(s, "m3")
 	check("after a shop without a login", requested, false)
-	s.wang.confirmed(s.wang.post("/console/platform/merchants/m3", "key", client.NewKey(), "do", "own"))
+	s.Wang.Confirmed(s.Wang.Post("/console/platform/merchants/m3", "key", client.NewKey(), "do", "own"))
 	check("after taking that shop", ask(), true)
 
-	warned := s.wang.post("/console/platform/people", "key", client.NewKey(), "do", "invite", "role", "owner", "of", "m3")
-	s.wang.expect(warned, "/console/platform/people", "So far wang owns every shop")
-	s.join(s.shownText(s.wang.confirmed(warned), "link"), "li")
+	warned := s.Wang.Post("/console/platform/people", "key", client.NewKey(), "do", "invite", "role", "owner", "of", "m3")
+	s.Wang.Expect(warned, "/console/platform/people", "So far wang owns every shop")
+	s.Join(s.ShownText(s.Wang.Confirmed(warned), "link"), "li")
 	check("after handing it over", ask(), false)
-	s.audited(domain.PayoutApproved{}, [2]string{`"administrator":"sole"`, `"administrator":"shared"`})
+	s.Audited(domain.PayoutApproved{}, [2]string{`"administrator":"sole"`, `"administrator":"shared"`})
 }
 
 func TestOrderIsFoundInAnyShopOfThePerson(t *testing.T) {
 	t.Parallel()
-	s, ctx := newClearingSite(t), t.Context()
+	s, ctx := NewClearingSite(t), t.Context()
 	for _, id := range []string{"m2", "m3"} {
-		s.must(addOwnShop(s, id).PutOrders(ctx, []types.OrderPut{{OrderNo: id + "-7001", OrderFacts: types.OrderFacts{Total: apitest.CNY("80.00")}}}))
+		s.Must(addOwnShop(s, id).PutOrders(ctx, []types.OrderPut{{OrderNo: id + "-7001", OrderFacts: types.OrderFacts{Total: apitest.CNY("80.00")}}}))
 	}
-	s.wang.post("/console/team?merchant=m2", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000", "pays", "yes", "daily", "100")
+	s.Wang.Post("/console/team?merchant=m2", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000", "pays", "yes", "daily", "100")
 	link, err := s.As(apitest.Platform).Merchant("m2").InviteMember(ctx, types.MemberInvite{Role: "agent", Account: "amy"})
-	s.must(nil, err)
-	s.join(link.Path, "amy")
-	amy := s.logIn("amy")
-	amy.post("/console/roles", "do", "switch", "as", "agent/m1")
+	s.Must(nil, err)
+	s.Join(link.Path, "amy")
+	amy := s.LogIn("amy")
+	amy.Post("/console/roles", "do", "switch", "as", "agent/m1")
 	for _, at := range []string{"/console/pay?find=1&order=7001", "/console/search?q=7001"} {
-		page := amy.get(at)
-		if !strings.Contains(page.html, `value="agent/m2/amy"`) || strings.Contains(page.html, "m3-7001") {
-			t.Errorf("the agent at %s: %s", at, page.html)
+		page := amy.Get(at)
+		if !strings.Contains(page.HTML, `value="agent/m2/amy"`) || strings.Contains(page.HTML, "m3-7001") {
+			t.Errorf("the agent at %s: %s", at, page.HTML)
 		}
-		page = s.wang.get(at + "&merchant=m1")
-		if !strings.Contains(page.html, "m2-7001") || !strings.Contains(page.html, "m3-7001") || strings.Contains(page.html, `value="switch"`) {
-			t.Errorf("the owner at %s: %s", at, page.html)
+		page = s.Wang.Get(at + "&merchant=m1")
+		if !strings.Contains(page.HTML, "m2-7001") || !strings.Contains(page.HTML, "m3-7001") || strings.Contains(page.HTML, `value="switch"`) {
+			t.Errorf("the owner at %s: %s", at, page.HTML)
 		}
 	}
 }
 
 func TestHomeOfAllShopsHasTheOwnersReviews(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	s.enterCode(s.amy, s.ask(s.amy, "6.00", "payee_kind", "alipay", "payee", "13812340001", "payee_name", "Li Lei"))
+	s := NewClearingSite(t)
+	s.EnterCode(s.Amy, s.Ask(s.Amy, "6.00", "payee_kind", "alipay", "payee", "13812340001", "payee_name", "Li Lei"))
 	addOwnShop(s, "m2")
 	const review = `href="/console/todo?merchant=m1#review"`
-	s.wang.get(Root+"/home?merchant=").has(t, review, english("todo.review"))
+	s.Wang.Get(Root+"/home?merchant=").Has(t, review, English("todo.review"))
 	addShop(s, "m3")
-	s.wang.get(Root+"/home?merchant=").lacks(t, review)
+	s.Wang.Get(Root+"/home?merchant=").Lacks(t, review)
 }
 
 func TestReportOfAllShopsNamesAnAddedReason(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	s.wang.confirmed(s.wang.pressOn(s.wang.get(standardPolicy), "reasons", "new_reason", "Crushed parcel"))
-	reasons := s.latestPolicy().ReasonsAllowed
+	s := NewClearingSite(t)
+	s.Wang.Confirmed(s.Wang.PressOn(s.Wang.Get(StandardPolicy), "reasons", "new_reason", "Crushed parcel"))
+	reasons := s.LatestPolicy().ReasonsAllowed
 	code := reasons[len(reasons)-1]
-	s.must(nil, s.Orders(t.Context(), "crushed"))
-	s.enterCode(s.amy, s.amy.act(Root+"/pay", "ask", "order", "crushed", "amount", "6", "reason", code))
+	s.Must(nil, s.Orders(t.Context(), "crushed"))
+	s.EnterCode(s.Amy, s.Amy.Act(Root+"/pay", "ask", "order", "crushed", "amount", "6", "reason", code))
 	addOwnShop(s, "m2")
 	for _, page := range []string{"/report", "/records"} {
-		s.wang.get(Root+page+"?currency=CNY").has(t, ">Crushed parcel<")
+		s.Wang.Get(Root+page+"?currency=CNY").Has(t, ">Crushed parcel<")
 	}
 }
 
 // addWaitingShop gives wang a second shop, where amy's request awaits approval.
-func addWaitingShop(s *clearingSite) (payoutNo string) {
-	ctx := s.t.Context()
+func addWaitingShop(s *ClearingSite) (payoutNo string) {
+	ctx := s.T.Context()
 	shop := addOwnShop(s, "m2")
-	s.must(shop.PutOrders(ctx, []types.OrderPut{{OrderNo: "7001", OrderFacts: types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00")}}}))
-	s.wang.confirmed(s.wang.post("/console/wallet", "merchant", "m2", "key", client.NewKey(), "do", "credit", "amount", "500", "reference", "r1"))
-	s.wang.post("/console/team", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000", "pays", "yes", "per_payout", "20")
+	s.Must(shop.PutOrders(ctx, []types.OrderPut{{OrderNo: "7001", OrderFacts: types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00")}}}))
+	s.Wang.Confirmed(s.Wang.Post("/console/wallet", "merchant", "m2", "key", client.NewKey(), "do", "credit", "amount", "500", "reference", "r1"))
+	s.Wang.Post("/console/team", "merchant", "m2", "key", client.NewKey(), "do", "add", "id", "amy", "phone", "+8613900139000", "pays", "yes", "per_payout", "20")
 	owner := domain.Actor{Role: domain.RoleOwner}
-	s.must(s.ledger.Do(ctx, ledger.Request{Merchant: "m2", Key: "open", Actor: owner, Command: domain.OpenService{Agreement: s.latestPolicy().AgreementVersion}}))
+	s.Must(s.Ledger.Do(ctx, ledger.Request{Merchant: "m2", Key: "open", Actor: owner, Command: domain.OpenService{Agreement: s.LatestPolicy().AgreementVersion}}))
 	link, err := shop.InviteMember(ctx, types.MemberInvite{Role: "agent", Account: "amy"})
-	s.must(nil, err)
-	s.join(link.Path, "amy")
-	amy := s.logIn("amy")
-	amy.post("/console/roles", "do", "switch", "as", "agent/m2")
-	asked := amy.pressOn(amy.get(Root+"/pay?order=7001"), "ask", "amount", "30", "reason", "quality")
-	poll.Until(s.t, "the code is sent", func() bool {
-		asked = amy.get(asked.at)
-		return strings.Contains(asked.html, `id="sandbox-code"`)
+	s.Must(nil, err)
+	s.Join(link.Path, "amy")
+	amy := s.LogIn("amy")
+	amy.Post("/console/roles", "do", "switch", "as", "agent/m2")
+	asked := amy.PressOn(amy.Get(Root+"/pay?order=7001"), "ask", "amount", "30", "reason", "quality")
+	poll.Until(s.T, "the code is sent", func() bool {
+		asked = amy.Get(asked.At)
+		return strings.Contains(asked.HTML, `id="sandbox-code"`)
 	})
-	code := s.shownText(asked, "sandbox-code")
-	return payoutAt(amy.pressOn(asked, "confirm", "code", code))
+	code := s.ShownText(asked, "sandbox-code")
+	return PayoutAt(amy.PressOn(asked, "confirm", "code", code))
 }
 
 func TestToDoCoversAllOwnShops(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	s.enterCode(s.amy, s.ask(s.amy, "150.00"))
+	s := NewClearingSite(t)
+	s.EnterCode(s.Amy, s.Ask(s.Amy, "150.00"))
 	elsewhere := addWaitingShop(s)
 
-	home := s.wang.get(Root + "/home?merchant=")
-	home.has(t, `<b class="count">2</b>`, english("home.all.own"))
+	home := s.Wang.Get(Root + "/home?merchant=")
+	home.Has(t, `<b class="count">2</b>`, English("home.all.own"))
 	if got := menuOf(t, home); got != "home* todo pay orders records report wallet settings" {
 		t.Errorf("the menu is %q", got)
 	}
-	list := readDocument(t, s.wang.get(todoAddress+"?merchant=m1"))
-	approval := list.forms[slices.IndexFunc(list.forms, func(f *htmlForm) bool { return f.filled().Get("payout") == elsewhere })]
-	s.wang.submit(approval, with(approval.filled(), "do", "approve")).has(t, `<b class="count">1</b>`, "¥150.00")
+	list := ReadDocument(t, s.Wang.Get(TodoAddress+"?merchant=m1"))
+	approval := list.Forms[slices.IndexFunc(list.Forms, func(f *HtmlForm) bool { return f.Filled().Get("payout") == elsewhere })]
+	s.Wang.Submit(approval, With(approval.Filled(), "do", "approve")).Has(t, `<b class="count">1</b>`, "¥150.00")
 	poll.Until(t, "the other shop's payout is paid", func() bool {
 		p, err := s.As(apitest.Platform).Merchant("m2").Payout(t.Context(), elsewhere)
 		return err == nil && p.Status == "PAID"
 	})
 
-	s.must(s.As(apitest.Platform).Merchant("m2").ResolvePayout(t.Context(), elsewhere, types.Outcome{Outcome: "returned", Evidence: "a letter"}))
-	s.wang.get(todoAddress+"?merchant=m1").has(t, "from="+elsewhere+"&amp;merchant=m2")
-	amy := s.logIn("amy")
-	amy.post("/console/roles", "do", "switch", "as", "agent/m1")
-	amy.get(todoAddress).has(t, `<b class="count">1</b>`, `value="agent/m2/amy"`)
+	s.Must(s.As(apitest.Platform).Merchant("m2").ResolvePayout(t.Context(), elsewhere, types.Outcome{Outcome: "returned", Evidence: "a letter"}))
+	s.Wang.Get(TodoAddress+"?merchant=m1").Has(t, "from="+elsewhere+"&amp;merchant=m2")
+	amy := s.LogIn("amy")
+	amy.Post("/console/roles", "do", "switch", "as", "agent/m1")
+	amy.Get(TodoAddress).Has(t, `<b class="count">1</b>`, `value="agent/m2/amy"`)
 }
 
 func TestOwnerSavesLimitsWithoutAPlatform(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	page := s.wang.get(Root + "/limits")
-	page.has(t, `id="advanced"><summary>`, `href="/console/marks"`)
-	asked := s.wang.pressOn(page, "limits", "amount_max", "250")
-	asked.has(t, english("confirm.save_limits.effect"))
-	asked.lacks(t, english("confirm.publish"))
-	s.wang.confirmed(asked)
-	if got := s.latestPolicy().AmountMax.Minor; got != 250_00 {
+	s := NewClearingSite(t)
+	page := s.Wang.Get(Root + "/limits")
+	page.Has(t, `id="advanced"><summary>`, `href="/console/marks"`)
+	asked := s.Wang.PressOn(page, "limits", "amount_max", "250")
+	asked.Has(t, English("confirm.save_limits.effect"))
+	asked.Lacks(t, English("confirm.publish"))
+	s.Wang.Confirmed(asked)
+	if got := s.LatestPolicy().AmountMax.Minor; got != 250_00 {
 		t.Errorf("the limit is %d", got)
 	}
-	s.wang.get(Root+"/platform").lacks(t, ">standard</td>")
-	s.wang.get(Root+"/upload/orders").lacks(t, `value="allow"`)
+	s.Wang.Get(Root+"/platform").Lacks(t, ">standard</td>")
+	s.Wang.Get(Root+"/upload/orders").Lacks(t, `value="allow"`)
 	addShop(s, "m2")
-	s.wang.get(standardPolicy).lacks(t, `id="advanced"`)
+	s.Wang.Get(StandardPolicy).Lacks(t, `id="advanced"`)
 }
 
 func TestAuthenticatorProtectsEveryShopOfALogin(t *testing.T) {
 	t.Parallel()
-	s, ctx := newClearingSite(t), t.Context()
+	s, ctx := NewClearingSite(t), t.Context()
 	no := addWaitingShop(s)
-	code := enrolFactor(s, s.owner())
+	code := enrolFactor(s, s.Owner())
 	for _, shop := range []string{"", "m2"} {
-		s.wang.get(Root+"/account?merchant="+shop).has(t, english("account.factor.replace"))
+		s.Wang.Get(Root+"/account?merchant="+shop).Has(t, English("account.factor.replace"))
 	}
-	s.wang.post(Root+"/account", "merchant", "m2", "do", "enrol", ownerPasswordField, testPassword).hasStatus(t, http.StatusConflict)
+	s.Wang.Post(Root+"/account", "merchant", "m2", "do", "enrol", OwnerPasswordField, TestPassword).HasStatus(t, http.StatusConflict)
 
-	proveFactor(s, t, s.wang.pressOn(s.wang.get(todoAddress+"?merchant=m1"), "approve"), code)
+	proveFactor(s, t, s.Wang.PressOn(s.Wang.Get(TodoAddress+"?merchant=m1"), "approve"), code)
 	poll.Until(t, "the other shop's payout is paid", func() bool {
 		p, err := s.As(apitest.Platform).Merchant("m2").Payout(ctx, no)
 		return err == nil && p.Status == "PAID"
@@ -208,22 +208,22 @@ func TestAuthenticatorProtectsEveryShopOfALogin(t *testing.T) {
 
 func TestHomeAndLimitsNameBothShops(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	addWaitingShop(s)
-	s.wang.pressOn(s.wang.get(Root+"/service?merchant=m2"), "suspend")
-	s.wang.get(Root+"/home?merchant=").has(t, "¥470.00", "Shop m2: "+english("home.suspended"))
-	limits := s.wang.get(Root + "/limits?merchant=")
-	limits.has(t, english("limits.shops"), ", Shop m2", `href="/console/home?merchant="><svg`)
-	s.wang.pressOn(limits, "limits", "amount_max", "250").has(t, english("limits.shops"), ", Shop m2")
+	s.Wang.PressOn(s.Wang.Get(Root+"/service?merchant=m2"), "suspend")
+	s.Wang.Get(Root+"/home?merchant=").Has(t, "¥470.00", "Shop m2: "+English("home.suspended"))
+	limits := s.Wang.Get(Root + "/limits?merchant=")
+	limits.Has(t, English("limits.shops"), ", Shop m2", `href="/console/home?merchant="><svg`)
+	s.Wang.PressOn(limits, "limits", "amount_max", "250").Has(t, English("limits.shops"), ", Shop m2")
 }
 
 func TestUnreadableShopIsNamed(t *testing.T) {
 	t.Parallel()
 	var down atomic.Bool
-	s := newClearingSite(t)
-	for _, c := range s.consoles {
-		api := c.o.API
-		c.o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s := NewClearingSite(t)
+	for _, c := range s.Consoles {
+		api := c.Options.API
+		c.Options.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if down.Load() && strings.HasSuffix(r.URL.Path, "/m2/tasks") {
 				w.WriteHeader(http.StatusConflict)
 				return
@@ -232,23 +232,23 @@ func TestUnreadableShopIsNamed(t *testing.T) {
 		})
 	}
 	addOwnShop(s, "m2")
-	notice := english("todo.unread", "shop", "Shop m2")
-	s.wang.get(todoAddress+"?merchant=m1").lacks(t, notice)
+	notice := English("todo.unread", "shop", "Shop m2")
+	s.Wang.Get(TodoAddress+"?merchant=m1").Lacks(t, notice)
 	down.Store(true)
-	s.wang.get(todoAddress+"?merchant=m1").has(t, notice)
-	s.wang.get(Root+"/home?merchant=").has(t, notice)
+	s.Wang.Get(TodoAddress+"?merchant=m1").Has(t, notice)
+	s.Wang.Get(Root+"/home?merchant=").Has(t, notice)
 }
 
 func TestExportInTheWrongShopIsNoticed(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	addWaitingShop(s) // with a payout on 7001
 	for order, want := range map[string]bool{"7001": true, "7002": false} {
-		preview := s.wang.upload("/upload/orders", "orders.csv", []byte("order_no,total,customer\n"+order+",300.00,lily\n"))
-		s.wang.pressOn(preview, "import").has(t, `id="uploaded"`)
-		for _, page := range []shown{preview, s.amy.get(Root + "/pay?order=" + order)} {
-			if got := strings.Contains(page.html, `id="other-shop"`); got != want {
-				t.Errorf("order %s at %s: warned %t, want %t", order, page.at, got, want)
+		preview := s.Wang.Upload("/upload/orders", "orders.csv", []byte("order_no,total,customer\n"+order+",300.00,lily\n"))
+		s.Wang.PressOn(preview, "import").Has(t, `id="uploaded"`)
+		for _, page := range []Shown{preview, s.Amy.Get(Root + "/pay?order=" + order)} {
+			if got := strings.Contains(page.HTML, `id="other-shop"`); got != want {
+				t.Errorf("order %s at %s: warned %t, want %t", order, page.At, got, want)
 			}
 		}
 	}
@@ -256,12 +256,12 @@ func TestExportInTheWrongShopIsNoticed(t *testing.T) {
 
 func TestOwnerRepliesAsHerShop(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	no := payoutAt(s.ask(s.amy, "6.00"))
+	s := NewClearingSite(t)
+	no := PayoutAt(s.Ask(s.Amy, "6.00"))
 	addOwnShop(s, "m2")
 	ctx, id := t.Context(), domain.DisputeID(no, 1)
-	s.must(s.owner().Cancel(ctx, no, "a typo"))
-	s.must(s.platform().Contest(ctx, no, types.DisputeOpen{Kind: domain.DisputeOther, Side: domain.SideCustomer, Why: "too slow"}))
-	page := s.wang.act(caseAddress(id), "reply", "merchant", "m1", "text", "sorry")
-	page.has(t, "sorry", `<span class="badge">Merchant</span>`)
+	s.Must(s.Owner().Cancel(ctx, no, "a typo"))
+	s.Must(s.Platform().Contest(ctx, no, types.DisputeOpen{Kind: domain.DisputeOther, Side: domain.SideCustomer, Why: "too slow"}))
+	page := s.Wang.Act(CaseAddress(id), "reply", "merchant", "m1", "text", "sorry")
+	page.Has(t, "sorry", `<span class="badge">Merchant</span>`)
 }

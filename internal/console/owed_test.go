@@ -29,13 +29,13 @@ type debt struct {
 func (d debt) isRest() bool { return domain.PayoutOfDispute(d.number) != "" }
 
 // whole is its amount, or any amount for a rest that has none.
-func (d debt) whole() types.Money { return minor(cmp.Or(d.minor, 1_00), "CNY") }
+func (d debt) whole() types.Money { return Minor(cmp.Or(d.minor, 1_00), "CNY") }
 
 func unitsOf(m *types.Money) int64 {
 	if m == nil {
 		return 0
 	}
-	return minorOf(types.Sum(*m))
+	return MinorOf(types.Sum(*m))
 }
 
 func debtsOf(tasks []types.Task) (all []debt) {
@@ -67,8 +67,8 @@ func byPayout(debts []debt) map[string]int64 {
 
 // debts returns what To do lists, in an order that does not depend on the payouts' random numbers.
 func (h *tangle) debts() []debt {
-	tasks, err := h.owner().Tasks(h.t.Context())
-	h.must(tasks, err)
+	tasks, err := h.Owner().Tasks(h.T.Context())
+	h.Must(tasks, err)
 	all := debtsOf(tasks.Tasks)
 	age := func(d debt) int { return slices.Index(h.numbers, cmp.Or(domain.PayoutOfDispute(d.number), d.number)) }
 	slices.SortFunc(all, func(a, b debt) int { return cmp.Or(age(a)-age(b), len(a.number)-len(b.number)) })
@@ -76,17 +76,17 @@ func (h *tangle) debts() []debt {
 }
 
 func (h *tangle) same(place string, got, want any) {
-	h.t.Helper()
+	h.T.Helper()
 	if diff := gocmp.Diff(want, got); diff != "" {
-		h.t.Fatalf("%s differs from To do (-To do +it):\n%s\nafter:\n%s", place, diff, strings.Join(h.story, "\n"))
+		h.T.Fatalf("%s differs from To do (-To do +it):\n%s\nafter:\n%s", place, diff, strings.Join(h.story, "\n"))
 	}
 }
 
 // compareAPI compares the list of payouts, the queues, the totals and the replays with To do.
 func (h *tangle) compareAPI(debts []debt) {
-	ctx, listed := h.t.Context(), map[string]int64{}
-	for p, err := range h.owner().Payouts(ctx, client.PayoutFilter{Unpaid: true}) {
-		h.must(p, err)
+	ctx, listed := h.T.Context(), map[string]int64{}
+	for p, err := range h.Owner().Payouts(ctx, client.PayoutFilter{Unpaid: true}) {
+		h.Must(p, err)
 		listed[p.PayoutNo] = unitsOf(&cmp.Or(p.Owed, &types.Owed{Money: apitest.CNY("999.00")}).Money)
 	}
 	h.same("the list of unpaid payouts", listed, byPayout(debts))
@@ -94,7 +94,7 @@ func (h *tangle) compareAPI(debts []debt) {
 	rests := slices.DeleteFunc(slices.Clone(debts), func(d debt) bool { return !d.isRest() })
 	for kind, want := range map[string][]debt{"unpaid": debts, "underpaid": rests} {
 		queue, err := h.As(apitest.Platform).Queue(ctx, kind, client.Page{})
-		h.must(queue, err)
+		h.Must(queue, err)
 		var tasks []types.Task
 		for _, t := range queue.Tasks {
 			tasks = append(tasks, t.Task)
@@ -102,8 +102,8 @@ func (h *tangle) compareAPI(debts []debt) {
 		h.same("the queue "+kind, byNumber(debtsOf(tasks)), byNumber(want))
 	}
 
-	left, err := h.owner().Outstanding(ctx)
-	h.must(left, err)
+	left, err := h.Owner().Outstanding(ctx)
+	h.Must(left, err)
 	var sum int64
 	for _, d := range debts {
 		sum += d.minor
@@ -115,8 +115,8 @@ func (h *tangle) compareAPI(debts []debt) {
 		if read[no] {
 			continue
 		}
-		replay, err := h.platform().Replay(ctx, no)
-		h.must(replay, err)
+		replay, err := h.Platform().Replay(ctx, no)
+		h.Must(replay, err)
 		for _, row := range replay.Compensation.Rows {
 			read[row.Number] = true
 			if row.Total == "owed" {
@@ -134,31 +134,31 @@ var (
 
 // comparePages compares the console's pages and the export with To do.
 func (h *tangle) comparePages(t *testing.T, debts []debt) {
-	owner, closable := h.session(apitest.Owner), map[string]int64{}
-	for _, row := range closableRow.FindAllStringSubmatch(owner.get(todoAddress).html, -1) {
-		closable[row[1]] = numberOf(t, row[2])
+	owner, closable := h.Session(apitest.Owner), map[string]int64{}
+	for _, row := range closableRow.FindAllStringSubmatch(owner.Get(TodoAddress).HTML, -1) {
+		closable[row[1]] = NumberOf(t, row[2])
 	}
 	h.same("what the page To do offers to close", closable, byNumber(debts))
 
 	var count int64
-	if row := homeUnpaid.FindStringSubmatch(owner.get(Root + "/home").html); row != nil {
-		count = numberOf(t, row[1])
+	if row := homeUnpaid.FindStringSubmatch(owner.Get(Root + "/home").HTML); row != nil {
+		count = NumberOf(t, row[1])
 	}
 	h.same("Home", count, int64(len(debts)))
 
-	records := listed(owner.get(Root + "/records?unpaid=yes"))
+	records := Listed(owner.Get(Root + "/records?unpaid=yes"))
 	h.same("Records", slices.Sorted(slices.Values(records)), slices.Sorted(maps.Keys(byPayout(debts))))
 
 	ctx, exported := t.Context(), map[string]int64{}
-	job, err := h.owner().CreateExport(ctx, types.ExportRequest{What: "payouts", Format: "csv", Unpaid: true})
-	h.must(job, err)
-	job, err = h.owner().AwaitExport(ctx, job.ID)
-	h.must(job, err)
+	job, err := h.Owner().CreateExport(ctx, types.ExportRequest{What: "payouts", Format: "csv", Unpaid: true})
+	h.Must(job, err)
+	job, err = h.Owner().AwaitExport(ctx, job.ID)
+	h.Must(job, err)
 	var file bytes.Buffer
-	h.must(h.owner().ExportFile(ctx, job, &file))
+	h.Must(h.Owner().ExportFile(ctx, job, &file))
 	if len(debts) > 0 || strings.Count(file.String(), "\n") > 1 {
-		for _, row := range readCSV(t, shown{html: file.String()}) {
-			exported[row["payout_no"]] = numberOf(t, row["still_owed"])
+		for _, row := range ReadCSV(t, Shown{HTML: file.String()}) {
+			exported[row["payout_no"]] = NumberOf(t, row["still_owed"])
 		}
 	}
 	h.same("the export", exported, byPayout(debts))
@@ -187,10 +187,10 @@ func (h *tangle) settle() {
 		}
 		_, stays := byNumber(h.debts())[d.number]
 		if stays {
-			h.t.Fatalf("%+v can be neither paid nor closed, after:\n%s", d, strings.Join(h.story, "\n"))
+			h.T.Fatalf("%+v can be neither paid nor closed, after:\n%s", d, strings.Join(h.story, "\n"))
 		}
 	}
-	h.t.Fatalf("the list does not end, after:\n%s", strings.Join(h.story, "\n"))
+	h.T.Fatalf("the list does not end, after:\n%s", strings.Join(h.story, "\n"))
 }
 
 // Whatever has happened, each place lists the same customers and amounts, and each of them can be paid or closed.
@@ -200,9 +200,9 @@ func TestEveryPlaceListsTheSameDebts(t *testing.T) {
 	seen := map[string]bool{}
 	for seed := range uint64(torture.Of(5, 100)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			h := &tangle{formSite: &formSite{site: newSite(t)}, dice: rand.New(rand.NewPCG(seed, 188)), seen: seen}
-			h.publish(func(p *domain.Policy) { p.OrderCountMax = 1 + int(seed%3) })
-			h.must(h.owner().SetQuota(t.Context(), "amy", types.QuotaPut{DailyAmount: new(apitest.CNY("900.00")), DailyCount: 100}))
+			h := &tangle{FormSite: &FormSite{Site: NewSite(t)}, dice: rand.New(rand.NewPCG(seed, 188)), seen: seen}
+			h.Publish(func(p *domain.Policy) { p.OrderCountMax = 1 + int(seed%3) })
+			h.Must(h.Owner().SetQuota(t.Context(), "amy", types.QuotaPut{DailyAmount: new(apitest.CNY("900.00")), DailyCount: 100}))
 			var debts []debt
 			for i := range steps {
 				h.step(debts)

@@ -15,7 +15,7 @@ func ownKindText(lang explain.Lang, key string) string {
 	case "account.kind.", "pay.payee.kind.":
 		return key[at:]
 	case "pay.payee.wrong.":
-		return say(lang, "problem.wrong.value")
+		return Say(lang, "problem.wrong.value")
 	}
 	texts.OnMissing(key)
 	return key

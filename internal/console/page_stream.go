@@ -14,7 +14,7 @@ const progressList = `<div id="progress" role="status">`
 
 // pageStream sends a page in pieces: its top, progress bars, and at the end the rest.
 type pageStream struct {
-	v *visit
+	v *Visit
 }
 
 // pageBuffer collects a rendered page.
@@ -28,24 +28,24 @@ func (*pageBuffer) WriteHeader(int) {}
 func (b *pageBuffer) Write(p []byte) (int, error) { return b.body.Write(p) }
 
 // halves renders the page, and splits it behind progressList.
-func halves(v *visit, view any) (top, rest string) {
-	page, buffer := *v, &pageBuffer{ResponseWriter: v.w}
-	page.w = buffer
-	page.show(http.StatusOK, v.page.name, view, nil)
+func halves(v *Visit, view any) (top, rest string) {
+	page, buffer := *v, &pageBuffer{ResponseWriter: v.Writer}
+	page.Writer = buffer
+	page.Show(http.StatusOK, v.Page.Name, view, nil)
 	top, rest, _ = strings.Cut(buffer.body.String(), progressList)
 	return top + progressList, rest
 }
 
-func startStream(v *visit, view any) *pageStream {
+func startStream(v *Visit, view any) *pageStream {
 	s := &pageStream{v}
 	top, _ := halves(v, view)
-	v.w.Header().Set("X-Accel-Buffering", "no") // nginx would hold the page back until its end
+	v.Writer.Header().Set("X-Accel-Buffering", "no") // nginx would hold the page back until its end
 	s.send(top)
 	return s
 }
 
 func (s *pageStream) progress(done, of int) {
-	text := template.HTMLEscapeString(s.v.say("upload.progress", "n", done, "of", of))
+	text := template.HTMLEscapeString(s.v.Say("upload.progress", "n", done, "of", of))
 	s.send(fmt.Sprintf(`<label class="card">%s<progress value="%d" max="%d"></progress></label>`, text, done, of))
 }
 
@@ -56,6 +56,6 @@ func (s *pageStream) finish(view any) {
 
 // send ignores errors: a browser that is gone cancels the request, and that stops the work.
 func (s *pageStream) send(html string) {
-	_, _ = io.WriteString(longResponse(s.v), html)
-	_ = http.NewResponseController(s.v.w).Flush()
+	_, _ = io.WriteString(LongResponse(s.v), html)
+	_ = http.NewResponseController(s.v.Writer).Flush()
 }

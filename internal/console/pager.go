@@ -2,37 +2,37 @@ package console
 
 import "net/url"
 
-// pager leads to the other pages of a list, by the address of this one.
-type pager struct{ First, Previous, Next string }
+// Pager leads to the other pages of a list, by the address of this one.
+type Pager struct{ First, Previous, Next string }
 
 // The API's cursors only lead forward, so the address carries those of the pages before.
 const (
-	cursorParameter, backParameter = "cursor", "back"
+	CursorParameter, backParameter = "cursor", "back"
 	// pagesBack limits them to what fits into an address of a few kilobytes.
 	pagesBack = 20
 )
 
-// listQuery is the address's query without the position in its list.
-func (v *visit) listQuery() url.Values {
+// ListQuery is the address's query without the position in its list.
+func (v *Visit) ListQuery() url.Values {
 	q := v.URL.Query()
-	q.Del(cursorParameter)
+	q.Del(CursorParameter)
 	q.Del(backParameter)
 	return q
 }
 
-// newPager is one for a list whose address has its cursor in "cursor"; nil where the list
+// NewPager is one for a list whose address has its cursor in "cursor"; nil where the list
 // is all on this page.
-func (v *visit) newPager(next string) *pager {
+func (v *Visit) NewPager(next string) *Pager {
 	address := func(cursor string, back []string) string {
-		q := v.listQuery()
+		q := v.ListQuery()
 		if cursor != "" {
-			q.Set(cursorParameter, cursor)
+			q.Set(CursorParameter, cursor)
 			q[backParameter] = back[max(len(back)-pagesBack, 0):]
 		}
 		return (&url.URL{Path: v.URL.Path, RawQuery: q.Encode()}).String()
 	}
-	var p pager
-	here, back := v.URL.Query().Get(cursorParameter), v.URL.Query()[backParameter]
+	var p Pager
+	here, back := v.URL.Query().Get(CursorParameter), v.URL.Query()[backParameter]
 	if here == "" {
 		back = nil
 	} else {
@@ -44,7 +44,7 @@ func (v *visit) newPager(next string) *pager {
 	if next != "" {
 		p.Next = address(next, append(back, here))
 	}
-	if p == (pager{}) {
+	if p == (Pager{}) {
 		return nil
 	}
 	return &p

@@ -9,14 +9,14 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 )
 
-// page is a row of the table of pages.
-type page struct {
-	// name is that of its template and of its first text, NAME.title.
-	name string
-	path string // below Root, as http.ServeMux takes it
-	// needs are the operations of the API without which the page says nothing. Who may
+// Page is a row of the table of pages.
+type Page struct {
+	// Name is that of its template and of its first text, NAME.title.
+	Name string
+	Path string // below Root, as http.ServeMux takes it
+	// Needs are the operations of the API without which the page says nothing. Who may
 	// not use one has no menu entry for it, and is told what is missing.
-	needs []string
+	Needs []string
 	// everywhere makes it cover all merchants for a person who is bound to none.
 	everywhere bool
 	// byCurrency makes it cover all merchants of a currency, if the address names one and no merchant.
@@ -30,66 +30,66 @@ type page struct {
 	// tells to try then leads here.
 	does map[string]string
 
-	handler // empty until a console has the page
+	Handler // empty until a console has the page
 }
 
-// handler is what a screen does at one of its pages.
-type handler struct {
-	of *page
-	// actions are the values of the field "do" that post accepts: one for each button.
-	actions []string
-	// forwarded is the action of another page's form that is forwarded here for get to show.
-	forwarded string
-	// get answers with what the template shows, post with what a form leads to: mostly
-	// visit.goTo. A view and an error together show the page again, with what is wrong
+// Handler is what a screen does at one of its pages.
+type Handler struct {
+	Of *Page
+	// Actions are the values of the field "do" that post accepts: one for each button.
+	Actions []string
+	// Forwarded is the action of another page's form that is forwarded here for get to show.
+	Forwarded string
+	// Get answers with what the template shows, post with what a form leads to: mostly
+	// Visit.GoTo. A view and an error together show the page again, with what is wrong
 	// above it.
-	get, post func(*visit) (any, error)
-	// again is post without its command, for a page that answers a form with more than get shows: see keptStep.
-	again func(*visit) (any, error)
+	Get, Post func(*Visit) (any, error)
+	// Again is post without its command, for a page that answers a form with more than get shows: see keptStep.
+	Again func(*Visit) (any, error)
 }
 
-// screen is a group of pages.
-type screen struct {
-	handlers []handler
-	// templates has templates/PAGE.html, and in templates/parts*.html what those share.
-	templates fs.FS
-	// routes returns the handlers that need no login, by patterns such as "GET /login". It may be nil.
-	routes func(*Console) (map[string]http.HandlerFunc, error)
+// Screen is a group of pages.
+type Screen struct {
+	Handlers []Handler
+	// Templates has templates/PAGE.html, and in templates/parts*.html what those share.
+	Templates fs.FS
+	// Routes returns the handlers that need no login, by patterns such as "GET /login". It may be nil.
+	Routes func(*Console) (map[string]http.HandlerFunc, error)
 }
 
-// handledPages gives each page of the table its handler.
-func handledPages(screens []screen) ([]page, error) {
-	pages := table()
+// HandledPages gives each page of the table its handler.
+func HandledPages(screens []Screen) ([]Page, error) {
+	pages := Table()
 	for _, s := range screens {
-		for _, h := range s.handlers {
-			i := slices.IndexFunc(pages, func(p page) bool { return p.name == h.of.name && p.of == nil })
+		for _, h := range s.Handlers {
+			i := slices.IndexFunc(pages, func(p Page) bool { return p.Name == h.Of.Name && p.Of == nil })
 			if i < 0 {
-				return nil, fmt.Errorf("console: page %s has two handlers, or is not in the table", h.of.name)
+				return nil, fmt.Errorf("console: page %s has two handlers, or is not in the table", h.Of.Name)
 			}
-			pages[i].handler = h
+			pages[i].Handler = h
 		}
 	}
-	if i := slices.IndexFunc(pages, func(p page) bool { return p.of == nil }); i >= 0 {
-		return nil, fmt.Errorf("console: page %s has no handler", pages[i].name)
+	if i := slices.IndexFunc(pages, func(p Page) bool { return p.Of == nil }); i >= 0 {
+		return nil, fmt.Errorf("console: page %s has no handler", pages[i].Name)
 	}
 	return pages, nil
 }
 
 // home answers the console's root, and addresses that no page has.
-var home = page{name: "root", handler: handler{get: func(v *visit) (any, error) {
+var home = Page{Name: "root", Handler: Handler{Get: func(v *Visit) (any, error) {
 	if v.URL.Path == Root+"/more" { // the earlier address of the settings
-		return redirect(Root + settingsPath), nil
+		return Redirect(Root + SettingsPath), nil
 	}
 	if v.URL.Path != Root && v.URL.Path != Root+"/" {
 		return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
 	}
-	if v.open(&servicePage) && v.merchant.ID() != "" && v.about.Service.State != "open" { // nothing else works before
-		return redirect(Root + servicePage.path), nil
+	if v.Open(&ServicePage) && v.Merchant.ID() != "" && v.About.Service.State != "open" { // nothing else works before
+		return Redirect(Root + ServicePage.Path), nil
 	}
-	return redirect(Root + v.menuPages()[0].path), nil
+	return Redirect(Root + v.menuPages()[0].Path), nil
 }}}
 
-// open tells whether all that a page needs is open to the person.
-func (v *visit) open(p *page) bool {
-	return !slices.ContainsFunc(p.needs, func(op string) bool { return !v.can(op) })
+// Open tells whether all that a page needs is open to the person.
+func (v *Visit) Open(p *Page) bool {
+	return !slices.ContainsFunc(p.Needs, func(op string) bool { return !v.Can(op) })
 }

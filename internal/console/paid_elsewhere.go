@@ -13,85 +13,86 @@ import (
 )
 
 // paidElsewhereHandler records a compensation of an order that the ledger did not pay, and withdraws such records.
-var paidElsewhereHandler = handler{
-	of: &paidElsewherePage, actions: []string{"record", "withdraw"},
-	get: func(v *visit) (any, error) {
+var paidElsewhereHandler = Handler{
+	Of: &PaidElsewherePage, Actions: []string{"record", "withdraw"},
+	Get: func(v *Visit) (any, error) {
 		if v.FormValue("order") == "" {
-			return redirect(Root + "/orders"), nil
+			return Redirect(Root + "/orders"), nil
 		}
 		return newPaidElsewhereView(v)
 	},
-	post: func(v *visit) (any, error) {
+	Post: func(v *Visit) (any, error) {
 		view, err := newPaidElsewhereView(v)
 		if err != nil {
 			return nil, err
 		}
 		act := view.record
-		if v.action() == "withdraw" {
+		if v.Action() == "withdraw" {
 			act = view.withdraw
 		}
 		if err := act(v); err != nil {
 			return view, err
 		}
-		return v.goTo(view.Back)
+		return v.GoTo(view.Back)
 	},
 }
 
 type paidElsewhereView struct {
 	types.Order
-	Form    *form
+	Form    *Form
 	Back    string // address of the page that led here
 	FromPay bool
-	Records []elsewhereRow
+	Records []ElsewhereRow
 	Unit    *types.Money // has the currency of the amount
-	Reasons selectField
+	Reasons SelectField
 
 	Amount, Day, Note string
 }
 
-// elsewhereRow is a record of what was paid elsewhere.
-type elsewhereRow struct{ Number, Facts string }
+// ElsewhereRow is a record of what was paid elsewhere.
+type ElsewhereRow struct{ Number, Facts string }
 
-func elsewhereRows(v *visit, all []types.PaidElsewhere) (rows []elsewhereRow) {
+// ElsewhereRows describes what was paid outside Amends.
+func ElsewhereRows(v *Visit, all []types.PaidElsewhere) (rows []ElsewhereRow) {
 	for _, e := range all {
-		money, _ := showMoney(e.Money) // the API wrote it
+		money, _ := ShowMoney(e.Money) // the API wrote it
 		day, reason := "", ""
 		if e.PaidAt != nil {
-			day = e.PaidAt.In(v.zone).Format(time.DateOnly)
+			day = e.PaidAt.In(v.Zone).Format(time.DateOnly)
 		}
 		if e.Reason != "" {
-			reason = reasonName(v, e.Reason)
+			reason = ReasonName(v, e.Reason)
 		}
-		facts := v.say("paid_elsewhere.facts", "money", money, "note", e.Note, "reason", reason, "day", day, "who", who(v, e.RecordedBy))
+		facts := v.Say("paid_elsewhere.facts", "money", money, "note", e.Note, "reason", reason, "day", day, "who", Who(v, e.RecordedBy))
 		if e.AboveTotal {
-			facts += " · " + v.say("warn.elsewhere.over")
+			facts += " · " + v.Say("warn.elsewhere.over")
 		}
-		rows = append(rows, elsewhereRow{e.Number, facts})
+		rows = append(rows, ElsewhereRow{Number: e.Number, Facts: facts})
 	}
 	return rows
 }
 
-func newPaidElsewhereView(v *visit) (*paidElsewhereView, error) {
-	order, err := v.merchant.Order(v.Context(), v.FormValue("order"))
+func newPaidElsewhereView(v *Visit) (*paidElsewhereView, error) {
+	order, err := v.Merchant.Order(v.Context(), v.FormValue("order"))
 	if err != nil {
 		return nil, err
 	}
-	reasons, err := allowedReasons(v)
+	reasons, err := AllowedReasons(v)
 	if err != nil {
 		return nil, err
 	}
-	choices := []keyValue{{"", v.say("paid_elsewhere.reason.any")}}
-	for _, reason := range reasonOptions(v, reasons) {
-		choices = append(choices, keyValue{reason.Code, reason.Label})
+	choices := []KeyValue{{Key: "", Value: v.Say("paid_elsewhere.reason.any")}}
+	for _, reason := range ReasonOptions(v, reasons) {
+		choices = append(choices, KeyValue{Key: reason.Code, Value: reason.Label})
 	}
 	view := &paidElsewhereView{
-		Order: order, Form: v.newForm(), Back: Root + "/orders/" + escape(order.OrderNo), FromPay: v.FormValue("from") == "pay" || v.panel != nil,
-		Records: elsewhereRows(v, order.PaidElsewhere), Unit: &types.Money{Amount: "0", Currency: v.about.Profile.Currency},
-		Reasons: selected(v, "reason", v.say("pay.reason"), choices),
+		Order: order, Form: v.NewForm(), Back: Root + "/orders/" + Escape(order.OrderNo), FromPay: v.FormValue("from") == "pay" || v.Panel != nil,
+		Records: ElsewhereRows(v, order.PaidElsewhere), Unit: &types.Money{Amount: "0", Currency: v.About.Profile.Currency},
+		Reasons: Selected(v, "reason", v.Say("pay.reason"), choices),
 		Amount:  v.PostFormValue("amount"), Day: v.PostFormValue("day"), Note: strings.TrimSpace(v.PostFormValue("note")),
 	}
-	if v.action() != "record" {
-		view.Day = v.c.now().In(v.zone).Format(time.DateOnly)
+	if v.Action() != "record" {
+		view.Day = v.Console.Now().In(v.Zone).Format(time.DateOnly)
 	}
 	if view.FromPay {
 		view.Back = Root + "/pay?order=" + url.QueryEscape(order.OrderNo)
@@ -99,42 +100,42 @@ func newPaidElsewhereView(v *visit) (*paidElsewhereView, error) {
 	return view, nil
 }
 
-func (p *paidElsewhereView) record(v *visit) error {
-	money, err := money(v, p.Amount)
+func (p *paidElsewhereView) record(v *Visit) error {
+	money, err := Money(v, p.Amount)
 	if err != nil {
 		return err
 	}
 	paid := types.PaidElsewhereRequest{Money: money, Reason: p.Reasons.Value, Note: p.Note}
-	day, _, err := localday.Bounds(p.Day, v.zone)
+	day, _, err := localday.Bounds(p.Day, v.Zone)
 	if err != nil {
-		return v.wrongField("day", "paid_elsewhere.day.wrong")
+		return v.WrongField("day", "paid_elsewhere.day.wrong")
 	}
 	paid.PaidAt, paid.External = &day, importer.ElsewhereReference(p.OrderNo, p.Day, money, paid.Reason)
-	answer, err := v.merchant.RecordPaidElsewhere(v.Context(), p.OrderNo, paid, v.key(""))
-	if rejectsField(err, "paid_at") {
-		return v.wrongField("day", "paid_elsewhere.day.wrong")
+	answer, err := v.Merchant.RecordPaidElsewhere(v.Context(), p.OrderNo, paid, v.Key(""))
+	if RejectsField(err, "paid_at") {
+		return v.WrongField("day", "paid_elsewhere.day.wrong")
 	}
 	if err == nil && len(answer.Value.Events) == 0 {
-		return v.wrong("paid_elsewhere.known")
+		return v.Wrong("paid_elsewhere.known")
 	}
 	return err
 }
 
 // withdraw acts as the administrator, if the person is one, for a record that the owner cannot withdraw.
-func (p *paidElsewhereView) withdraw(v *visit) error {
-	number, merchant := v.PostFormValue("number"), v.merchant
+func (p *paidElsewhereView) withdraw(v *Visit) error {
+	number, merchant := v.PostFormValue("number"), v.Merchant
 	isPlatforms := func(e types.PaidElsewhere) bool {
 		return e.Number == number && domain.ParseActor(e.RecordedBy).Role == domain.RolePlatform
 	}
-	if v.administrator != nil && slices.ContainsFunc(p.PaidElsewhere, isPlatforms) {
-		merchant = v.administrator.Merchant(merchant.ID())
+	if v.Administrator != nil && slices.ContainsFunc(p.PaidElsewhere, isPlatforms) {
+		merchant = v.Administrator.Merchant(merchant.ID())
 	}
-	_, err := merchant.WithdrawPaidElsewhere(v.Context(), p.OrderNo, number, v.key(number))
+	_, err := merchant.WithdrawPaidElsewhere(v.Context(), p.OrderNo, number, v.Key(number))
 	return err
 }
 
 // OtherPayoutsShown is nil if the listed records are all that the order has had, so that To do does not repeat them.
-func (r taskRow) OtherPayoutsShown() *types.Money {
+func (r TaskRow) OtherPayoutsShown() *types.Money {
 	if r.OtherPayouts != nil && *r.OtherPayouts == r.elsewhereSum {
 		return nil
 	}

@@ -15,179 +15,181 @@ import (
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
+// The pages for money that was paid elsewhere.
 const (
-	elsewherePath   = Root + "/paid-elsewhere"
-	pastPayoutsPath = "/upload/paid-elsewhere"
+	ElsewherePath   = Root + "/paid-elsewhere"
+	PastPayoutsPath = "/upload/paid-elsewhere"
 )
 
 // books is what a record must not change: the wallet, its entries, from which the journal is written, and the report.
-func books(s *formSite) string {
-	s.t.Helper()
-	ctx := s.t.Context()
-	wallet, err := s.owner().Wallet(ctx)
-	s.must(nil, err)
-	entries, err := s.owner().WalletEntriesPage(ctx, client.EntryFilter{}, client.Page{})
-	s.must(nil, err)
-	report, err := s.owner().Statistics(ctx, client.StatisticsFilter{})
-	s.must(nil, err)
+func books(s *FormSite) string {
+	s.T.Helper()
+	ctx := s.T.Context()
+	wallet, err := s.Owner().Wallet(ctx)
+	s.Must(nil, err)
+	entries, err := s.Owner().WalletEntriesPage(ctx, client.EntryFilter{}, client.Page{})
+	s.Must(nil, err)
+	report, err := s.Owner().Statistics(ctx, client.StatisticsFilter{})
+	s.Must(nil, err)
 	all, err := json.Marshal([]any{wallet, entries, report})
-	s.must(nil, err)
+	s.Must(nil, err)
 	return regexp.MustCompile(`"\w*(position|revision)":\d+`).ReplaceAllString(string(all), "")
 }
 
-func (s *formSite) recordsOf(orderNo string) []types.PaidElsewhere {
-	s.t.Helper()
-	o, err := s.owner().Order(s.t.Context(), orderNo)
-	s.must(nil, err)
+// RecordsOf lists what an order was paid elsewhere.
+func (s *FormSite) RecordsOf(orderNo string) []types.PaidElsewhere {
+	s.T.Helper()
+	o, err := s.Owner().Order(s.T.Context(), orderNo)
+	s.Must(nil, err)
 	return o.PaidElsewhere
 }
 
 func TestPaidElsewhereThroughEveryEntrance(t *testing.T) {
 	t.Parallel()
-	s, ctx := newPanelSite(t, deskOrigin), t.Context()
-	s.must(s.owner().SetSMSExemption(ctx, apitest.CNY("9.00")))
-	s.request("2.00", "PAID")
-	amy, boss, panel := s.session(apitest.Agent), s.session(apitest.Owner), s.frame(credentialFor(s.link("o1")))
+	s, ctx := NewPanelSite(t, DeskOrigin), t.Context()
+	s.Must(s.Owner().SetSMSExemption(ctx, apitest.CNY("9.00")))
+	s.Request("2.00", "PAID")
+	amy, boss, panel := s.Session(apitest.Agent), s.Session(apitest.Owner), s.Frame(CredentialFor(s.Link("o1")))
 	q := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("8.00"), Reason: "shipping"}
-	check := func(b *browser) shown {
-		return b.act(Root+"/pay", "check", "order", "o1", "amount", "8", "reason", "shipping")
+	check := func(b *Browser) Shown {
+		return b.Act(Root+"/pay", "check", "order", "o1", "amount", "8", "reason", "shipping")
 	}
-	inPage := func(b *browser) func() {
+	inPage := func(b *Browser) func() {
 		return func() {
-			form := b.get(elsewherePath + "?order=o1&from=pay")
-			b.pressOn(form, "record", "amount", "8", "reason", "shipping", "note", "red packet").has(t, `name="amount"`, "¥8.00 · red packet")
+			form := b.Get(ElsewherePath + "?order=o1&from=pay")
+			b.PressOn(form, "record", "amount", "8", "reason", "shipping", "note", "red packet").Has(t, `name="amount"`, "¥8.00 · red packet")
 		}
 	}
-	before := books(s.formSite)
+	before := books(s.FormSite)
 	for entrance, record := range map[string]func(){
 		"console": inPage(amy), "panel": inPage(panel),
 		"HTTP": func() {
-			s.must(s.owner().RecordPaidElsewhere(ctx, "o1", types.PaidElsewhereRequest{Money: q.Money, Reason: q.Reason, External: "p1", Note: "red packet"}))
+			s.Must(s.Owner().RecordPaidElsewhere(ctx, "o1", types.PaidElsewhereRequest{Money: q.Money, Reason: q.Reason, External: "p1", Note: "red packet"}))
 		},
 	} {
 		record()
-		number := s.recordsOf("o1")[0].Number
-		for _, b := range []*browser{amy, panel} {
-			check(b).has(t, english("pay.question.elsewhere"), `name="additional_to" value="`+number+`"`, english("pay.judged.no"))
-			b.act(Root+"/pay", "check", "order", "o1", "amount", "8", "reason", "shipping", "additional_to", number).lacks(t, english("pay.judged.no"))
+		number := s.RecordsOf("o1")[0].Number
+		for _, b := range []*Browser{amy, panel} {
+			check(b).Has(t, English("pay.question.elsewhere"), `name="additional_to" value="`+number+`"`, English("pay.judged.no"))
+			b.Act(Root+"/pay", "check", "order", "o1", "amount", "8", "reason", "shipping", "additional_to", number).Lacks(t, English("pay.judged.no"))
 		}
-		if _, err := s.owner().CheckPayout(ctx, q); !client.IsRefusal(err) || !strings.Contains(err.Error(), number) {
+		if _, err := s.Owner().CheckPayout(ctx, q); !client.IsRefusal(err) || !strings.Contains(err.Error(), number) {
 			t.Errorf("%s: a program gets %v", entrance, err)
 		}
-		amy.get(Root+"/orders/o1").has(t, "¥8.00 · red packet")
-		amy.get(Root+"/orders/o1").lacks(t, `value="withdraw"`)
-		if during := books(s.formSite); during != before {
+		amy.Get(Root+"/orders/o1").Has(t, "¥8.00 · red packet")
+		amy.Get(Root+"/orders/o1").Lacks(t, `value="withdraw"`)
+		if during := books(s.FormSite); during != before {
 			t.Errorf("%s: the books went from\n%s\nto\n%s", entrance, before, during)
 		}
-		boss.pressOn(boss.get(Root+"/orders/o1"), "withdraw").lacks(t, "red packet")
-		for _, b := range []*browser{amy, panel} {
-			check(b).lacks(t, english("pay.question.elsewhere"), english("pay.judged.no"))
+		boss.PressOn(boss.Get(Root+"/orders/o1"), "withdraw").Lacks(t, "red packet")
+		for _, b := range []*Browser{amy, panel} {
+			check(b).Lacks(t, English("pay.question.elsewhere"), English("pay.judged.no"))
 		}
-		s.must(s.owner().CheckPayout(ctx, q))
+		s.Must(s.Owner().CheckPayout(ctx, q))
 	}
-	if after := books(s.formSite); after != before {
+	if after := books(s.FormSite); after != before {
 		t.Errorf("the books went from\n%s\nto\n%s", before, after)
 	}
 }
 
 func TestReplayAndApproverNameTheRecord(t *testing.T) {
 	t.Parallel()
-	s, ctx := newFormSite(t, openShop), t.Context()
-	s.refusal.Store(nil)
-	s.must(s.owner().RecordPaidElsewhere(ctx, "o1", types.PaidElsewhereRequest{Money: apitest.CNY("8.00"), Reason: "shipping", External: "p1", Note: "red packet"}))
-	number, boss := domain.ElsewhereNo("p1"), s.session(apitest.Owner)
-	refused := s.session(apitest.Agent).act(Root+"/pay", "ask", "order", "o1", "amount", "8", "reason", "shipping")
-	refused.has(t, english("pay.question.elsewhere"))
-	page, err := s.owner().PayoutsPage(ctx, client.PayoutFilter{}, client.Page{Limit: 1})
-	s.must(nil, err)
-	replay := s.session(apitest.Auditor).get(payoutAddress(page.Payouts[0].PayoutNo) + "/replay")
-	replay.has(t, "compensated elsewhere (record "+number, english("replay.again"))
+	s, ctx := NewFormSite(t, OpenShop), t.Context()
+	s.Refusal.Store(nil)
+	s.Must(s.Owner().RecordPaidElsewhere(ctx, "o1", types.PaidElsewhereRequest{Money: apitest.CNY("8.00"), Reason: "shipping", External: "p1", Note: "red packet"}))
+	number, boss := domain.ElsewhereNo("p1"), s.Session(apitest.Owner)
+	refused := s.Session(apitest.Agent).Act(Root+"/pay", "ask", "order", "o1", "amount", "8", "reason", "shipping")
+	refused.Has(t, English("pay.question.elsewhere"))
+	page, err := s.Owner().PayoutsPage(ctx, client.PayoutFilter{}, client.Page{Limit: 1})
+	s.Must(nil, err)
+	replay := s.Session(apitest.Auditor).Get(PayoutAddress(page.Payouts[0].PayoutNo) + "/replay")
+	replay.Has(t, "compensated elsewhere (record "+number, English("replay.again"))
 
-	no := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "shipping", Earlier: number}, "AWAITING_APPROVAL")
-	boss.get(todoAddress).has(t, "¥8.00 · red packet")
-	boss.get(payoutAddress(no)).lacks(t, "/records/"+number)
+	no := s.Send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "shipping", Earlier: number}, "AWAITING_APPROVAL")
+	boss.Get(TodoAddress).Has(t, "¥8.00 · red packet")
+	boss.Get(PayoutAddress(no)).Lacks(t, "/records/"+number)
 }
 
 func TestPaidElsewhereForm(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	form := s.wang.get(elsewherePath + "?order=o1")
+	s := NewClearingSite(t)
+	form := s.Wang.Get(ElsewherePath + "?order=o1")
 	tomorrow := clocktest.Now().AddDate(0, 0, 2).Format("2006-01-02")
-	s.wang.pressOn(form, "record", "amount", "8", "day", tomorrow).has(t, english("paid_elsewhere.day.wrong"))
-	s.wang.pressOn(form, "record", "amount", "8").has(t, english("saved.paid_elsewhere.record"))
-	s.wang.pressOn(form, "record", "amount", "8").lacks(t, english("paid_elsewhere.known")) // the same form
-	s.amy.pressOn(s.amy.get(form.at), "record", "amount", "8").has(t, english("paid_elsewhere.known"))
+	s.Wang.PressOn(form, "record", "amount", "8", "day", tomorrow).Has(t, English("paid_elsewhere.day.wrong"))
+	s.Wang.PressOn(form, "record", "amount", "8").Has(t, English("saved.paid_elsewhere.record"))
+	s.Wang.PressOn(form, "record", "amount", "8").Lacks(t, English("paid_elsewhere.known")) // the same form
+	s.Amy.PressOn(s.Amy.Get(form.At), "record", "amount", "8").Has(t, English("paid_elsewhere.known"))
 
-	s.must(s.platform().RecordPaidElsewhere(t.Context(), "o2", types.PaidElsewhereRequest{Money: apitest.CNY("8.00"), External: "p1"}))
-	s.wang.pressOn(s.wang.get(Root+"/orders/o2"), "withdraw") // as the administrator
-	if len(s.recordsOf("o1")) != 1 || len(s.recordsOf("o2")) != 0 {
-		t.Errorf("o1 has %v, and o2 %v", s.recordsOf("o1"), s.recordsOf("o2"))
+	s.Must(s.Platform().RecordPaidElsewhere(t.Context(), "o2", types.PaidElsewhereRequest{Money: apitest.CNY("8.00"), External: "p1"}))
+	s.Wang.PressOn(s.Wang.Get(Root+"/orders/o2"), "withdraw") // as the administrator
+	if len(s.RecordsOf("o1")) != 1 || len(s.RecordsOf("o2")) != 0 {
+		t.Errorf("o1 has %v, and o2 %v", s.RecordsOf("o1"), s.RecordsOf("o2"))
 	}
 }
 
 func TestRecordAboveTheTotalShowsItsWarning(t *testing.T) {
 	t.Parallel()
-	s, warning := newPanelSite(t, deskOrigin), english("warn.elsewhere.over")
-	amy, panel := s.session(apitest.Agent), s.frame(credentialFor(s.link("o1")))
-	record := func(amount string) shown {
-		return amy.pressOn(amy.get(elsewherePath+"?order=o1"), "record", "amount", amount)
+	s, warning := NewPanelSite(t, DeskOrigin), English("warn.elsewhere.over")
+	amy, panel := s.Session(apitest.Agent), s.Frame(CredentialFor(s.Link("o1")))
+	record := func(amount string) Shown {
+		return amy.PressOn(amy.Get(ElsewherePath+"?order=o1"), "record", "amount", amount)
 	}
 	plain := record("8")
-	plain.has(t, "¥8.00")
-	plain.lacks(t, warning)
-	record("8000").has(t, warning)
-	panel.get(Root+"/pay?order=o1").has(t, warning)
-	s.session(apitest.Owner).get(Root+"/orders/o1").has(t, warning, `value="withdraw"`)
+	plain.Has(t, "¥8.00")
+	plain.Lacks(t, warning)
+	record("8000").Has(t, warning)
+	panel.Get(Root+"/pay?order=o1").Has(t, warning)
+	s.Session(apitest.Owner).Get(Root+"/orders/o1").Has(t, warning, `value="withdraw"`)
 }
 
 func TestUploadPastPayouts(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	const short = "客户的单,金额,原因\no2,8,补差价\no99,5,补运费\n"
-	preview := func(file string) shown {
-		return s.wang.pressOn(s.wang.upload(pastPayoutsPath, "past.csv", []byte(file)), "preview", "column_0", "order_no")
+	preview := func(file string) Shown {
+		return s.Wang.PressOn(s.Wang.Upload(PastPayoutsPath, "past.csv", []byte(file)), "preview", "column_0", "order_no")
 	}
-	wantFigures := func(page shown, want string) shown {
+	wantFigures := func(page Shown, want string) Shown {
 		t.Helper()
-		if got := strings.Join(regexp.MustCompile(`\d+`).FindAllString(wordsAt(t, page, "figures"), -1), " "); got != want {
-			t.Errorf("the figures are %s, want %s", wordsAt(t, page, "figures"), want)
+		if got := strings.Join(regexp.MustCompile(`\d+`).FindAllString(WordsAt(t, page, "figures"), -1), " "); got != want {
+			t.Errorf("the figures are %s, want %s", WordsAt(t, page, "figures"), want)
 		}
 		return page
 	}
 	wantRecords := func(o1, o2 int) {
 		t.Helper()
-		if len(s.recordsOf("o1")) != o1 || len(s.recordsOf("o2")) != o2 {
-			t.Errorf("o1 has %v, and o2 %v", s.recordsOf("o1"), s.recordsOf("o2"))
+		if len(s.RecordsOf("o1")) != o1 || len(s.RecordsOf("o2")) != o2 {
+			t.Errorf("o1 has %v, and o2 %v", s.RecordsOf("o1"), s.RecordsOf("o2"))
 		}
 	}
 	first := wantFigures(preview(short), "1 1 1")
-	first.has(t, `id="line-3"`, "order o99 was not found")
+	first.Has(t, `id="line-3"`, "order o99 was not found")
 	wantRecords(0, 0)
-	wantFigures(s.wang.pressOn(first, "import"), "1 1 1")
-	longer := wantFigures(s.wang.pressOn(preview(short+"o1,3,\n"), "import"), "2 1 1 1")
+	wantFigures(s.Wang.PressOn(first, "import"), "1 1 1")
+	longer := wantFigures(s.Wang.PressOn(preview(short+"o1,3,\n"), "import"), "2 1 1 1")
 	wantRecords(1, 1)
-	s.wang.pressOn(longer, "undo").has(t, english("elsewhere_upload.undone", "n", 1))
+	s.Wang.PressOn(longer, "undo").Has(t, English("elsewhere_upload.undone", "n", 1))
 	wantRecords(0, 1)
-	s.wang.pressOn(preview(short), "undo")
+	s.Wang.PressOn(preview(short), "undo")
 	wantRecords(0, 0)
-	s.amy.get(Root+"/orders").lacks(t, pastPayoutsPath)
+	s.Amy.Get(Root+"/orders").Lacks(t, PastPayoutsPath)
 }
 
 func TestUndoOfRecordsWithoutASourceNeedsATick(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	paid := types.PaidElsewhereRequest{Money: apitest.CNY("8.00")}
 	paid.External = importer.ElsewhereReference("o2", "", paid.Money, "")
-	s.must(s.owner().BatchPaidElsewhere(t.Context(), types.PaidElsewhereBatch{Rows: []types.PaidElsewhereRow{{OrderNo: "o2", PaidElsewhereRequest: paid}}}))
-	preview := func() shown { return s.wang.upload(pastPayoutsPath, "past.csv", []byte("order_no,amount\no2,8\n")) }
+	s.Must(s.Owner().BatchPaidElsewhere(t.Context(), types.PaidElsewhereBatch{Rows: []types.PaidElsewhereRow{{OrderNo: "o2", PaidElsewhereRequest: paid}}}))
+	preview := func() Shown { return s.Wang.Upload(PastPayoutsPath, "past.csv", []byte("order_no,amount\no2,8\n")) }
 
-	preview().has(t, english("elsewhere_upload.undo.unsourced", "n", 1))
-	s.wang.pressOn(preview(), "undo").has(t, english("elsewhere_upload.unsourced", "n", 1))
-	if len(s.recordsOf("o2")) != 1 {
+	preview().Has(t, English("elsewhere_upload.undo.unsourced", "n", 1))
+	s.Wang.PressOn(preview(), "undo").Has(t, English("elsewhere_upload.unsourced", "n", 1))
+	if len(s.RecordsOf("o2")) != 1 {
 		t.Error("the record was withdrawn without a tick")
 	}
-	s.wang.pressOn(preview(), "undo", "unsourced", "yes").has(t, english("elsewhere_upload.undone", "n", 1))
-	if records := s.recordsOf("o2"); len(records) != 0 {
+	s.Wang.PressOn(preview(), "undo", "unsourced", "yes").Has(t, English("elsewhere_upload.undone", "n", 1))
+	if records := s.RecordsOf("o2"); len(records) != 0 {
 		t.Errorf("after the tick, o2 has %v", records)
 	}
 }
@@ -204,65 +206,65 @@ func TestRangesOfRows(t *testing.T) {
 	}
 }
 
-// allowTypedOrders adds typed_orders to the shop's policy.
-func (s *formSite) allowTypedOrders() {
-	published, err := s.As(apitest.Platform).Policy(s.t.Context(), "standard")
-	s.must(nil, err)
+// AllowTypedOrders adds typed_orders to the shop's policy.
+func (s *FormSite) AllowTypedOrders() {
+	published, err := s.As(apitest.Platform).Policy(s.T.Context(), "standard")
+	s.Must(nil, err)
 	var policy domain.Policy
-	policy, err = policyIn(&published)
-	s.must(nil, err)
+	policy, err = PolicyIn(&published)
+	s.Must(nil, err)
 	policy.TypedOrders = true
 	document := testpolicy.JSON(policy)
-	s.must(s.As(apitest.Platform).PublishPolicy(s.t.Context(), "standard", document))
+	s.Must(s.As(apitest.Platform).PublishPolicy(s.T.Context(), "standard", document))
 }
 
 func TestAgentPaysAnOrderThatSheTypes(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.amy.get(Root+"/pay?order=7001").has(t, `id="missing"`)
-	s.allowTypedOrders()
-	s.wang.get(Root+"/pay?order=7001").has(t, `id="missing"`)
-	s.amy.get(Root+"/pay?order=nobody").has(t, `id="missing"`)
-	s.amy.get(Root+"/pay?order=o1&order_total=900").lacks(t, `id="typed-order"`)
-	s.amy.get(Root+"/pay?order=7001&order_total=much").has(t, `id="e-order_total"`)
+	s := NewTypingShop(t)
+	s.Amy.Get(Root+"/pay?order=7001").Has(t, `id="missing"`)
+	s.AllowTypedOrders()
+	s.Wang.Get(Root+"/pay?order=7001").Has(t, `id="missing"`)
+	s.Amy.Get(Root+"/pay?order=nobody").Has(t, `id="missing"`)
+	s.Amy.Get(Root+"/pay?order=o1&order_total=900").Lacks(t, `id="typed-order"`)
+	s.Amy.Get(Root+"/pay?order=7001&order_total=much").Has(t, `id="e-order_total"`)
 	pay := func(order, card string) string {
-		s.amy.get(Root+"/pay?order="+order).has(t, `id="type-order"`)
-		form := s.amy.get(Root + "/pay?order=" + order + "&order_total=128")
-		form.has(t, `id="typed-order"`, "¥128.00")
-		asked := s.amy.pressOn(form, "ask", "amount", "8", "reason", "shipping", "customer_account", "buyer-"+order, "payee", card+" 林梅")
-		if strings.Contains(asked.html, `name="code"`) {
-			s.enterCode(s.amy, asked)
+		s.Amy.Get(Root+"/pay?order="+order).Has(t, `id="type-order"`)
+		form := s.Amy.Get(Root + "/pay?order=" + order + "&order_total=128")
+		form.Has(t, `id="typed-order"`, "¥128.00")
+		asked := s.Amy.PressOn(form, "ask", "amount", "8", "reason", "shipping", "customer_account", "buyer-"+order, "payee", card+" 林梅")
+		if strings.Contains(asked.HTML, `name="code"`) {
+			s.EnterCode(s.Amy, asked)
 		}
-		todo := s.wang.get(todoAddress)
-		todo.has(t, english("advice.ORDER_TYPED"), "¥128.00")
-		todo.lacks(t, english("payment.less"))
-		s.wang.pressOn(todo, "approve")
-		s.awaitStatus(payoutAt(asked), "PAID")
-		return payoutAt(asked)
+		todo := s.Wang.Get(TodoAddress)
+		todo.Has(t, English("advice.ORDER_TYPED"), "¥128.00")
+		todo.Lacks(t, English("payment.less"))
+		s.Wang.PressOn(todo, "approve")
+		s.AwaitStatus(PayoutAt(asked), "PAID")
+		return PayoutAt(asked)
 	}
 	confirmed, contradicted := pay("7001", "6200000000000013"), pay("7002", "6200000000000021")
 	parcel := pay("SF7003", "6200000000000039")
-	s.must(nil, s.platform().PutOrder(t.Context(), "7003", types.OrderFacts{Customer: "buyer-SF7003", Total: apitest.CNY("128.00"), TrackingNumbers: &[]string{"SF7003"}}))
-	s.wang.get(todoAddress).lacks(t, confirmed, contradicted, parcel)
-	s.amy.act(Root+"/pay", "check", "order", "7003", "amount", "9", "reason", "shipping", "payee", "6200000000000039 林梅").has(t, `name="additional_to" value="`+parcel)
-	s.wang.get(payAgainAddress("7001", confirmed)).lacks(t, fragment("refusal.REPLACEMENT_FORBIDDEN/unrelated.what"))
-	s.amy.get(Root+"/pay?order=7001").has(t, `id="type-order"`, `value="128.00"`)
+	s.Must(nil, s.Platform().PutOrder(t.Context(), "7003", types.OrderFacts{Customer: "buyer-SF7003", Total: apitest.CNY("128.00"), TrackingNumbers: &[]string{"SF7003"}}))
+	s.Wang.Get(TodoAddress).Lacks(t, confirmed, contradicted, parcel)
+	s.Amy.Act(Root+"/pay", "check", "order", "7003", "amount", "9", "reason", "shipping", "payee", "6200000000000039 林梅").Has(t, `name="additional_to" value="`+parcel)
+	s.Wang.Get(PayAgainAddress("7001", confirmed)).Lacks(t, Fragment("refusal.REPLACEMENT_FORBIDDEN/unrelated.what"))
+	s.Amy.Get(Root+"/pay?order=7001").Has(t, `id="type-order"`, `value="128.00"`)
 
-	s.addOrderWithoutAccount("7001", "buyer-7001")
-	s.addOrderWithoutAccount("7002", "somebody else")
-	todo := s.wang.get(todoAddress)
-	todo.has(t, confirmed, contradicted)
-	if n := strings.Count(todo.html, "The customer differs"); n != 1 {
+	s.AddOrderWithoutAccount("7001", "buyer-7001")
+	s.AddOrderWithoutAccount("7002", "somebody else")
+	todo := s.Wang.Get(TodoAddress)
+	todo.Has(t, confirmed, contradicted)
+	if n := strings.Count(todo.HTML, "The customer differs"); n != 1 {
 		t.Errorf("%d rows say that the customer differs", n)
 	}
-	s.amy.act(Root+"/pay", "check", "order", "7001", "amount", "8", "reason", "shipping").has(t, english("pay.unpaid"))
+	s.Amy.Act(Root+"/pay", "check", "order", "7001", "amount", "8", "reason", "shipping").Has(t, English("pay.unpaid"))
 }
 
 func TestUnpaidRowShowsTheRecord(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	no := s.sendToCard("", "r1", "8.00", "6200000000000013", "PAID")
-	s.must(s.platform().ResolvePayout(t.Context(), no, types.Outcome{Outcome: "returned", Code: "account_closed", Evidence: "a letter from the bank"}))
-	s.must(s.owner().RecordPaidElsewhere(t.Context(), "r1", types.PaidElsewhereRequest{Money: apitest.CNY("8.00"), External: "p1", Note: "red packet"}))
-	s.wang.get(todoAddress).has(t, english("todo.at_risk"), "¥8.00 · red packet")
+	s := NewTypingShop(t)
+	no := s.SendToCard("", "r1", "8.00", "6200000000000013", "PAID")
+	s.Must(s.Platform().ResolvePayout(t.Context(), no, types.Outcome{Outcome: "returned", Code: "account_closed", Evidence: "a letter from the bank"}))
+	s.Must(s.Owner().RecordPaidElsewhere(t.Context(), "r1", types.PaidElsewhereRequest{Money: apitest.CNY("8.00"), External: "p1", Note: "red packet"}))
+	s.Wang.Get(TodoAddress).Has(t, English("todo.at_risk"), "¥8.00 · red packet")
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/amends-ledger/amends/internal/auth/panel"
 )
 
-// panelHeader carries the credential of the pay panel. The panel is an empty page whose script
+// PanelHeader carries the credential of the pay panel. The panel is an empty page whose script
 // fetches the console's own pages with this header, so it needs no cookie and no secret in a URL.
-const panelHeader = "Amends-Panel"
+const PanelHeader = "Amends-Panel"
 
 // panelActions are the pages of the panel, with the buttons that it accepts on each.
 var panelActions = map[string][]string{
@@ -25,7 +25,7 @@ var panelActions = map[string][]string{
 	"paid_elsewhere": {"record"},
 }
 
-// panelOperations are those for which the panel's pages offer anything: see visit.can.
+// panelOperations are those for which the panel's pages offer anything: see Visit.Can.
 var panelOperations = []string{
 	"get-order", "get-payout", "get-payout-limits", "check-payout", "request-payout", "confirm-payout", "resend-payout", "cancel-payout", "show-claim-link",
 	"record-paid-elsewhere",
@@ -33,14 +33,14 @@ var panelOperations = []string{
 
 // panelFrame serves the only page that other sites may frame.
 func (c *Console) panelFrame(w http.ResponseWriter, r *http.Request) {
-	ancestors := cmp.Or(strings.Join(c.o.PanelOrigins, " "), "'none'")
+	ancestors := cmp.Or(strings.Join(c.Options.PanelOrigins, " "), "'none'")
 	w.Header().Set("Content-Security-Policy", ownContent+"frame-ancestors "+ancestors)
-	c.write(w, r, http.StatusOK, &screenView{Lang: languageOf(r), Page: "nothing", layout: "panel-frame"})
+	c.Write(w, r, http.StatusOK, &ScreenView{Lang: LanguageOf(r), Page: "nothing", layout: "panel-frame"})
 }
 
 // visitPanel is Console.visit for a request of the panel.
-func (c *Console) visitPanel(w http.ResponseWriter, r *http.Request, p *page) {
-	credential, ok := panel.ParseCredential(r.Header.Get(panelHeader))
+func (c *Console) visitPanel(w http.ResponseWriter, r *http.Request, p *Page) {
+	credential, ok := panel.ParseCredential(r.Header.Get(PanelHeader))
 	if !ok {
 		c.endPanel(w, r, "panel.ended")
 		return
@@ -50,10 +50,10 @@ func (c *Console) visitPanel(w http.ResponseWriter, r *http.Request, p *page) {
 		return
 	}
 	r = r.WithContext(panel.WithCredential(r.Context(), credential))
-	v := &visit{Request: r, c: c, w: w, page: p, lang: languageOf(r), panel: &credential.Link}
-	v.api, v.horizon = c.clientFor(r, "")
-	err := v.meet()
-	v.caller.Operations = slices.DeleteFunc(v.caller.Operations, func(op string) bool { return !slices.Contains(panelOperations, op) })
+	v := &Visit{Request: r, Console: c, Writer: w, Page: p, Lang: LanguageOf(r), Panel: &credential.Link}
+	v.API, v.Horizon = c.ClientFor(r, "")
+	err := v.Meet()
+	v.Caller.Operations = slices.DeleteFunc(v.Caller.Operations, func(op string) bool { return !slices.Contains(panelOperations, op) })
 	if err == nil {
 		err = checkPanelScope(v)
 	}
@@ -66,27 +66,28 @@ func (c *Console) visitPanel(w http.ResponseWriter, r *http.Request, p *page) {
 
 // endPanel answers a credential that is not valid.
 func (c *Console) endPanel(w http.ResponseWriter, r *http.Request, message string) {
-	lang := languageOf(r)
-	c.write(w, r, http.StatusUnauthorized, &screenView{
-		Lang: lang, Page: "nothing", layout: "panel", Problem: &problemBox{Title: say(lang, message), Detail: say(lang, message+".detail")},
+	lang := LanguageOf(r)
+	c.Write(w, r, http.StatusUnauthorized, &ScreenView{
+		Lang: lang, Page: "nothing", layout: "panel", Problem: &ProblemBox{Title: Say(lang, message), Detail: Say(lang, message+".detail")},
 	})
 }
 
-func outsidePanel() error { return &types.Problem{Status: http.StatusForbidden, Code: "OUTSIDE_PANEL"} }
+// OutsidePanel refuses what the panel's link does not cover.
+func OutsidePanel() error { return &types.Problem{Status: http.StatusForbidden, Code: "OUTSIDE_PANEL"} }
 
 // checkPanelScope refuses a request for anything but the link's agent, order and ticket.
-func checkPanelScope(v *visit) error {
-	outside := outsidePanel()
-	actions, ok := panelActions[v.page.name]
-	if !ok || v.Method == http.MethodPost && !slices.Contains(actions, v.action()) {
+func checkPanelScope(v *Visit) error {
+	outside := OutsidePanel()
+	actions, ok := panelActions[v.Page.Name]
+	if !ok || v.Method == http.MethodPost && !slices.Contains(actions, v.Action()) {
 		return outside
 	}
 	_ = v.ParseForm() // the page cannot read a malformed field either
-	order := cmp.Or(v.Form.Get("order"), v.panel.Order)
-	if !v.panelCovers(order) {
+	order := cmp.Or(v.Form.Get("order"), v.Panel.Order)
+	if !v.PanelCovers(order) {
 		return outside
 	}
-	fixed := map[string]string{"order": order, "external": v.panel.External, "entry": v.panel.Entry, "case": "", "together": ""}
+	fixed := map[string]string{"order": order, "external": v.Panel.External, "entry": v.Panel.Entry, "case": "", "together": ""}
 	for name, want := range fixed {
 		if slices.ContainsFunc(v.Form[name], func(got string) bool { return got != want }) {
 			return outside
@@ -97,35 +98,35 @@ func checkPanelScope(v *visit) error {
 	if no == "" {
 		return nil
 	}
-	p, err := v.merchant.Payout(v.Context(), no)
-	if client.IsNotFound(err) || err == nil && !v.inPanel(&p) {
+	p, err := v.Merchant.Payout(v.Context(), no)
+	if client.IsNotFound(err) || err == nil && !v.InPanel(&p) {
 		return outside
 	}
 	return err
 }
 
-// inPanel reports whether the panel may open a payout. One from an earlier link counts, so that the
+// InPanel reports whether the panel may open a payout. One from an earlier link counts, so that the
 // agent can still enter its code after reloading the host page.
-func (v *visit) inPanel(p *types.Payout) bool {
+func (v *Visit) InPanel(p *types.Payout) bool {
 	sharesCode := p.Waiting != nil && len(p.Waiting.Payouts) > 1 // with payouts on other orders
-	return v.isCaller(p.RequestedBy) && p.External == v.panel.External && !sharesCode && v.panelCovers(p.OrderNo)
+	return v.IsCaller(p.RequestedBy) && p.External == v.Panel.External && !sharesCode && v.PanelCovers(p.OrderNo)
 }
 
 // panelHistoryShown limits the list. The order's figures above it include every payout.
 const panelHistoryShown = 20
 
 // panelHistory lists the order's payouts, newest first, with links to those that the panel may open.
-func panelHistory(v *visit, o *types.Order) ([]recordRow, error) {
-	filter := client.PayoutFilter{OrderNo: o.OrderNo, Statuses: append([]string{string(domain.Paid), string(domain.Rejected)}, openStates()...)}
-	page, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: panelHistoryShown})
+func panelHistory(v *Visit, o *types.Order) ([]RecordRow, error) {
+	filter := client.PayoutFilter{OrderNo: o.OrderNo, Statuses: append([]string{string(domain.Paid), string(domain.Rejected)}, OpenStates()...)}
+	page, err := v.Merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: panelHistoryShown})
 	if err == nil {
-		page.Payouts, err = withPayoutsOfParts(v, page.Payouts, o, filter)
+		page.Payouts, err = WithPayoutsOfParts(v, page.Payouts, o, filter)
 	}
-	rows := recordRows(v, page.Payouts)
+	rows := RecordRows(v, page.Payouts)
 	for i := range rows {
 		rows[i].Href = ""
-		if v.inPanel(&rows[i].Payout) {
-			rows[i].Href = payoutAddress(rows[i].PayoutNo)
+		if v.InPanel(&rows[i].Payout) {
+			rows[i].Href = PayoutAddress(rows[i].PayoutNo)
 		}
 	}
 	return rows, err
@@ -143,13 +144,13 @@ type panelResult struct {
 	Simulated bool        `json:"simulated"`
 }
 
-func panelResultOf(v *visit, p *types.Payout) (string, error) {
-	sandbox, err := v.merchant.Sandbox(v.Context()) // a record is marked only on a live ledger
+func panelResultOf(v *Visit, p *types.Payout) (string, error) {
+	sandbox, err := v.Merchant.Sandbox(v.Context()) // a record is marked only on a live ledger
 	if err != nil {
 		return "", err
 	}
 	b, err := json.Marshal(panelResult{
-		Type: "amends:payout", PayoutNo: p.PayoutNo, Status: p.Status, Ended: !slices.Contains(openStates(), p.Status),
+		Type: "amends:payout", PayoutNo: p.PayoutNo, Status: p.Status, Ended: !slices.Contains(OpenStates(), p.Status),
 		Money: p.Money, OrderNo: p.OrderNo, External: p.External, Simulated: p.Simulated || sandbox.Payouts == types.SandboxAll,
 	})
 	return string(b), err

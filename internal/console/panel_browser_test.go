@@ -25,9 +25,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// newHost serves a site at localhost, which to a browser is another site than the console's
+// NewHost serves a site at localhost, which to a browser is another site than the console's
 // 127.0.0.1. Its page /frame frames any link and collects the messages that it receives.
-func newHost(t *testing.T) (origin string, _ *http.ServeMux) {
+func NewHost(t *testing.T) (origin string, _ *http.ServeMux) {
 	mux := http.NewServeMux()
 	mux.HandleFunc("/frame", func(w http.ResponseWriter, r *http.Request) {
 		fmt.Fprintf(w, `<!doctype html><script>var received = []; onmessage = (e) => received.push(e.data.type)</script>
@@ -38,26 +38,28 @@ func newHost(t *testing.T) (origin string, _ *http.ServeMux) {
 	return strings.Replace(server.URL, "127.0.0.1", "localhost", 1), mux
 }
 
-// hostTab is a tab that blocks third-party cookies, on a page with one frame.
-type hostTab struct{ *tab }
+// HostTab is a tab that blocks third-party cookies, on a page with one frame.
+type HostTab struct{ *Tab }
 
-func newHostTab(t *testing.T, s *panelSite, lang explain.Lang) hostTab {
-	b := newChrome(t, s.site).tab(look{900, string(lang), false, true})
-	emulate(b, network.SetCookieControls, network.SetCookieControlsParams{EnableThirdPartyCookieRestriction: true})
-	return hostTab{b}
+// NewHostTab opens a tab for a site that frames the panel.
+func NewHostTab(t *testing.T, s *PanelSite, lang explain.Lang) HostTab {
+	b := NewChrome(t, s.Site).Tab(Look{900, string(lang), false, true})
+	Emulate(b, network.SetCookieControls, network.SetCookieControlsParams{EnableThirdPartyCookieRestriction: true})
+	return HostTab{b}
 }
 
-func (b hostTab) frame(host, link string) {
-	b.t.Helper()
-	b.run(chromedp.Navigate(host + "/frame?link=" + url.QueryEscape(b.s.URL+link)))
+// Frame loads the host's page with a panel link.
+func (b HostTab) Frame(host, link string) {
+	b.T.Helper()
+	b.Run(chromedp.Navigate(host + "/frame?link=" + url.QueryEscape(b.s.URL+link)))
 }
 
-// inFrame evaluates an expression in the frame until it is true.
-func (b hostTab) inFrame(format string, args ...any) {
-	b.t.Helper()
+// InFrame evaluates an expression in the frame until it is true.
+func (b HostTab) InFrame(format string, args ...any) {
+	b.T.Helper()
 	expression := fmt.Sprintf(format, args...)
 	b.watchdog.Reset(stepTimeout)
-	b.await(expression, func() bool { // each call fails while the frame loads
+	b.Await(expression, func() bool { // each call fails while the frame loads
 		tree, err := chromedp.Call(b, cdppage.GetFrameTree, cdp.Empty{})
 		if err != nil || len(tree.FrameTree.ChildFrames) == 0 {
 			return false
@@ -71,77 +73,78 @@ func (b hostTab) inFrame(format string, args ...any) {
 	})
 }
 
-func (b hostTab) frameShows(text string) {
-	b.t.Helper()
-	b.inFrame(`document.body.innerText.includes(%q)`, text)
+// FrameShows waits for a text in the panel.
+func (b HostTab) FrameShows(text string) {
+	b.T.Helper()
+	b.InFrame(`document.body.innerText.includes(%q)`, text)
 }
 
-func clickInFrame(b hostTab, selector string) {
-	b.t.Helper()
-	b.inFrame(`document.querySelector(%q).click(), true`, selector)
+func clickInFrame(b HostTab, selector string) {
+	b.T.Helper()
+	b.InFrame(`document.querySelector(%q).click(), true`, selector)
 }
 
-func typeInFrame(b hostTab, name, text string) {
-	b.t.Helper()
-	b.inFrame(`document.getElementById(%q).focus(), document.activeElement.select(), true`, "f-"+name)
-	emulate(b.tab, input.InsertText, input.InsertTextParams{Text: text})
+func typeInFrame(b HostTab, name, text string) {
+	b.T.Helper()
+	b.InFrame(`document.getElementById(%q).focus(), document.activeElement.select(), true`, "f-"+name)
+	Emulate(b.Tab, input.InsertText, input.InsertTextParams{Text: text})
 }
 
-func frameFits(b hostTab, step string) {
-	b.t.Helper()
-	b.picture("panel-" + step + "-" + b.look.lang)
-	b.inFrame(`document.documentElement.scrollWidth <= innerWidth`)
+func frameFits(b HostTab, step string) {
+	b.T.Helper()
+	b.Picture("panel-" + step + "-" + b.Look.Lang)
+	b.InFrame(`document.documentElement.scrollWidth <= innerWidth`)
 }
 
 // prefill posts a message from the host page, and returns once the panel's script has had it.
-func prefill(b hostTab, fields string) {
-	b.t.Helper()
-	b.inFrame(`window.delivered = false, addEventListener('message', () => { window.delivered = true; }), true`)
-	ask[bool](b.tab, `frames[0].postMessage({type: 'amends:prefill', `+fields+`}, '*'), true`)
-	b.inFrame(`window.delivered`)
+func prefill(b HostTab, fields string) {
+	b.T.Helper()
+	b.InFrame(`window.delivered = false, addEventListener('message', () => { window.delivered = true; }), true`)
+	Ask[bool](b.Tab, `frames[0].postMessage({type: 'amends:prefill', `+fields+`}, '*'), true`)
+	b.InFrame(`window.delivered`)
 }
 
 func TestPanelPaysFromTheAfterSalesPage(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	host, pages := newHost(t)
-	s := newPanelSite(t, host)
+	host, pages := NewHost(t)
+	s := NewPanelSite(t, host)
 	for order, lang := range map[string]explain.Lang{"o1": explain.English, "o2": "zh-Hans"} {
 		ticket := "AS-" + order
 		pages.Handle("/"+ticket, aftersales.Ticket{No: ticket, Order: order, Amends: s.URL, Shop: s.As(apitest.Agent).Merchant("m1")})
-		s.pay(order, "5.00")
-		b := newHostTab(t, s, lang)
-		b.run(chromedp.Navigate(host + "/" + ticket))
-		b.inFrame(`document.querySelector('.earlier').innerText.includes('¥5.00')`)
-		b.inFrame(`document.cookie = 'probe=1; SameSite=None; Secure', document.cookie === '' && location.hash === ''`)
-		b.inFrame(`document.forms[0].amount.value === '12.30' && document.forms[0].reason.value === 'shipping'`)
+		s.Pay(order, "5.00")
+		b := NewHostTab(t, s, lang)
+		b.Run(chromedp.Navigate(host + "/" + ticket))
+		b.InFrame(`document.querySelector('.earlier').innerText.includes('¥5.00')`)
+		b.InFrame(`document.cookie = 'probe=1; SameSite=None; Secure', document.cookie === '' && location.hash === ''`)
+		b.InFrame(`document.forms[0].amount.value === '12.30' && document.forms[0].reason.value === 'shipping'`)
 		clickInFrame(b, `[value=other]`)
-		b.frameShows(say(lang, "pay.judged.code"))
+		b.FrameShows(Say(lang, "pay.judged.code"))
 		frameFits(b, "pay")
 		clickInFrame(b, `[value=ask]`)
-		b.sees("CNY 12.30 AWAITING_SMS")
+		b.Sees("CNY 12.30 AWAITING_SMS")
 
-		no := strings.Fields(ask[string](b.tab, `document.getElementById('results').innerText`))[1]
+		no := strings.Fields(Ask[string](b.Tab, `document.getElementById('results').innerText`))[1]
 		code, err := s.Code(t.Context(), no)
-		s.must(nil, err)
+		s.Must(nil, err)
 		typeInFrame(b, "code", string(code[0]^1)+code[1:])
 		clickInFrame(b, `[value=confirm]`)
-		b.inFrame(`document.querySelector('.wrong [name=code]')`)
+		b.InFrame(`document.querySelector('.wrong [name=code]')`)
 		frameFits(b, "code")
 		typeInFrame(b, "code", code)
 		clickInFrame(b, `[value=confirm]`)
-		b.sees(ticket + " " + no + " CNY 12.30 PAID")
+		b.Sees(ticket + " " + no + " CNY 12.30 PAID")
 		frameFits(b, "paid")
 
-		owner := s.session(apitest.Owner)
-		owner.get("/console/records/"+no).has(t, ticket, heading("label.entry.after_sales_detail"))
-		found, err := s.owner().PayoutsPage(t.Context(), client.PayoutFilter{Search: ticket, Entries: []string{"after_sales_detail"}}, client.Page{})
+		owner := s.Session(apitest.Owner)
+		owner.Get("/console/records/"+no).Has(t, ticket, Heading("label.entry.after_sales_detail"))
+		found, err := s.Owner().PayoutsPage(t.Context(), client.PayoutFilter{Search: ticket, Entries: []string{"after_sales_detail"}}, client.Page{})
 		if err != nil || len(found.Payouts) != 1 || found.Payouts[0].Status != "PAID" {
 			t.Errorf("the search for %s finds %+v, %v", ticket, found.Payouts, err)
 		}
 		clickInFrame(b, "#back")
-		b.inFrame(`document.querySelector('.earlier').innerText.includes('¥12.30')`)
+		b.InFrame(`document.querySelector('.earlier').innerText.includes('¥12.30')`)
 	}
 }
 
@@ -150,87 +153,87 @@ func TestPanelRetriesAndConfirms(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	host, _ := newHost(t)
-	s := newPanelSite(t, host)
-	b := newHostTab(t, s, explain.English)
-	b.frame(host, s.link("o1"))
+	host, _ := NewHost(t)
+	s := NewPanelSite(t, host)
+	b := NewHostTab(t, s, explain.English)
+	b.Frame(host, s.Link("o1"))
 	typeInFrame(b, "amount", "8")
 	clickInFrame(b, `#more-reasons summary`)
 	clickInFrame(b, `[value=other]`)
 	clickInFrame(b, `#extras summary`)
 	typeInFrame(b, "payee", "alipay:2088123412341234")
 
-	b.inFrame(`document.forms[0].action = '/healthz'`) // not a page of the panel, like a proxy's error
+	b.InFrame(`document.forms[0].action = '/healthz'`) // not a page of the panel, like a proxy's error
 	clickInFrame(b, `[value=ask]`)
-	b.frameShows(message("panel.offline"))
-	b.inFrame(`document.forms[0].action = '/console/pay'`)
+	b.FrameShows(Message("panel.offline"))
+	b.InFrame(`document.forms[0].action = '/console/pay'`)
 	clickInFrame(b, `[value=ask]`)
-	b.inFrame(`document.getElementById('typed').innerText.includes('2088123412341234') && document.getElementById('offline').hidden`)
+	b.InFrame(`document.getElementById('typed').innerText.includes('2088123412341234') && document.getElementById('offline').hidden`)
 
 	clickInFrame(b, `[value=cancel]`)
 	clickInFrame(b, `.danger[name=confirmation]`)
-	b.inFrame(`JSON.parse(document.getElementById('payment').dataset.result).status === 'CANCELLED'`)
-	b.inFrame(`JSON.parse(document.getElementById('payment').dataset.result).simulated`)
+	b.InFrame(`JSON.parse(document.getElementById('payment').dataset.result).status === 'CANCELLED'`)
+	b.InFrame(`JSON.parse(document.getElementById('payment').dataset.result).simulated`)
 }
 
 func TestPanelRefusalsInABrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	host, _ := newHost(t)
-	neighbour, _ := newHost(t)
-	unlisted, _ := newHost(t)
-	s := newPanelSite(t, host, neighbour)
-	b, link := newHostTab(t, s, explain.English), s.link("o1")
+	host, _ := NewHost(t)
+	neighbour, _ := NewHost(t)
+	unlisted, _ := NewHost(t)
+	s := NewPanelSite(t, host, neighbour)
+	b, link := NewHostTab(t, s, explain.English), s.Link("o1")
 	const blocked, ready = `location.protocol === 'chrome-error:'`, `document.forms[0].amount`
 
 	t.Log("an unlisted origin cannot frame the panel, and a listed one no other page")
-	b.frame(unlisted, link)
-	b.inFrame(blocked)
-	b.frame(host, "/console/login")
-	b.inFrame(blocked)
+	b.Frame(unlisted, link)
+	b.InFrame(blocked)
+	b.Frame(host, "/console/login")
+	b.InFrame(blocked)
 
 	t.Log("a message changes neither the order, the ticket, the account nor what the agent typed")
-	b.frame(host, link)
-	b.inFrame(ready)
+	b.Frame(host, link)
+	b.InFrame(ready)
 	prefill(b, `amount: '7', reason: 'other', order: 'o2', external: 'T-2', payee: 'wechat:x'`)
-	b.inFrame(`['amount', 'order', 'external', 'payee'].map((name) => document.forms[0][name].value).join() === '7,o1,T-1,'`)
+	b.InFrame(`['amount', 'order', 'external', 'payee'].map((name) => document.forms[0][name].value).join() === '7,o1,T-1,'`)
 	typeInFrame(b, "amount", "8")
 	prefill(b, `amount: '99'`)
-	b.inFrame(`document.forms[0].amount.value === '8'`)
+	b.InFrame(`document.forms[0].amount.value === '8'`)
 	frameFits(b, "narrow")
 
 	t.Log("another order is refused")
-	b.inFrame(`document.forms[0].order.value = 'o2'`)
+	b.InFrame(`document.forms[0].order.value = 'o2'`)
 	clickInFrame(b, `[value=ask]`)
-	b.frameShows(message("problem.OUTSIDE_PANEL"))
+	b.FrameShows(Message("problem.OUTSIDE_PANEL"))
 
 	t.Log("a link opens once, the host is told so, and a new one replaces it in the same frame")
-	b.frame(host, link)
-	b.frameShows(message("panel.ended"))
-	b.await("the host is told to renew", func() bool { return ask[bool](b.tab, `received.join() === 'amends:expired'`) })
-	ask[string](b.tab, fmt.Sprintf(`document.querySelector('iframe').src = %q`, s.URL+s.link("o2")))
-	b.inFrame(`document.forms[0].order.value === 'o2'`)
+	b.Frame(host, link)
+	b.FrameShows(Message("panel.ended"))
+	b.Await("the host is told to renew", func() bool { return Ask[bool](b.Tab, `received.join() === 'amends:expired'`) })
+	Ask[string](b.Tab, fmt.Sprintf(`document.querySelector('iframe').src = %q`, s.URL+s.Link("o2")))
+	b.InFrame(`document.forms[0].order.value === 'o2'`)
 
 	t.Log("an open panel and an unused link expire")
-	link = s.link("o1")
-	s.ahead.Store(int64(time.Hour))
+	link = s.Link("o1")
+	s.Ahead.Store(int64(time.Hour))
 	clickInFrame(b, `[value=check]`)
-	b.await("the host is told", func() bool {
-		return ask[bool](b.tab, `received.join() === 'amends:expired,amends:ready,amends:expired'`)
+	b.Await("the host is told", func() bool {
+		return Ask[bool](b.Tab, `received.join() === 'amends:expired,amends:ready,amends:expired'`)
 	})
-	b.frame(host, link)
-	b.frameShows(message("panel.ended"))
+	b.Frame(host, link)
+	b.FrameShows(Message("panel.ended"))
 
 	t.Log("a listed origin that is not the link's can neither send nor receive")
-	b.frame(neighbour, s.link("o1"))
-	b.inFrame(ready)
+	b.Frame(neighbour, s.Link("o1"))
+	b.InFrame(ready)
 	prefill(b, `amount: '7'`)
-	b.inFrame(`document.forms[0].amount.value === ''`)
-	b.inFrame(`parent.postMessage({type: 'last'}, '*'), true`)
-	b.await("only the last message", func() bool { return ask[bool](b.tab, `received.join() === 'last'`) })
+	b.InFrame(`document.forms[0].amount.value === ''`)
+	b.InFrame(`parent.postMessage({type: 'last'}, '*'), true`)
+	b.Await("only the last message", func() bool { return Ask[bool](b.Tab, `received.join() === 'last'`) })
 
-	if all := listed(s.session(apitest.Owner).get("/console/records")); len(all) != 0 {
+	if all := Listed(s.Session(apitest.Owner).Get("/console/records")); len(all) != 0 {
 		t.Errorf("payouts were requested: %v", all)
 	}
 }

@@ -12,26 +12,26 @@ import (
 
 func TestOneCodeCoversThePanelsOfASession(t *testing.T) {
 	t.Parallel()
-	s := newPanelSite(t, deskOrigin)
+	s := NewPanelSite(t, DeskOrigin)
 	ctx, policy := t.Context(), testpolicy.Plain("CNY")
 	policy.SMSCoverMax = &domain.Money{Minor: 200000, Currency: "CNY"}
 	document := testpolicy.JSON(policy)
-	s.must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", document))
-	s.must(s.owner().SetSMSCover(ctx, types.SMSCover{Total: apitest.CNY("500.00"), Minutes: 240}))
-	s.must(nil, s.Orders(ctx, "c1", "c2", "c3", "c4"))
-	pay := func(order, session string) (*browser, shown) {
-		link, err := s.As(client.Token(s.key.Token)).Merchant("m1").CreatePanelLink(ctx,
-			types.PanelLinkRequest{OrderNo: order, Origin: deskOrigin}, client.As("agent/amy"), client.InSession(session))
-		s.must(nil, err)
-		b := s.frame(credentialFor(link.URL))
-		return b, b.post("/console/pay", "key", client.NewKey(), "do", "ask", "amount", "5.00", "reason", "shipping").hasStatus(t, 200)
+	s.Must(s.As(apitest.Platform).PublishPolicy(ctx, "standard", document))
+	s.Must(s.Owner().SetSMSCover(ctx, types.SMSCover{Total: apitest.CNY("500.00"), Minutes: 240}))
+	s.Must(nil, s.Orders(ctx, "c1", "c2", "c3", "c4"))
+	pay := func(order, session string) (*Browser, Shown) {
+		link, err := s.As(client.Token(s.Key.Token)).Merchant("m1").CreatePanelLink(ctx,
+			types.PanelLinkRequest{OrderNo: order, Origin: DeskOrigin}, client.As("agent/amy"), client.InSession(session))
+		s.Must(nil, err)
+		b := s.Frame(CredentialFor(link.URL))
+		return b, b.Post("/console/pay", "key", client.NewKey(), "do", "ask", "amount", "5.00", "reason", "shipping").HasStatus(t, 200)
 	}
 
 	b, first := pay("c1", "s1")
-	first.has(t, `id="covers"`)
-	code, err := s.Code(ctx, payoutAt(first))
-	s.must(nil, err)
-	b.post(first.at, "key", client.NewKey(), "do", "confirm", "code", code).hasStatus(t, 200)
+	first.Has(t, `id="covers"`)
+	code, err := s.Code(ctx, PayoutAt(first))
+	s.Must(nil, err)
+	b.Post(first.At, "key", client.NewKey(), "do", "confirm", "code", code).HasStatus(t, 200)
 
 	for _, c := range []struct {
 		order, session string
@@ -39,10 +39,10 @@ func TestOneCodeCoversThePanelsOfASession(t *testing.T) {
 	}{{"c2", "s1", true}, {"c3", "s2", false}, {"c4", "", false}} {
 		b, page := pay(c.order, c.session)
 		if c.covered { // what pays at once asks first
-			page = b.confirmed(page)
+			page = b.Confirmed(page)
 		}
-		p, err := s.owner().Payout(ctx, payoutAt(page))
-		s.must(nil, err)
+		p, err := s.Owner().Payout(ctx, PayoutAt(page))
+		s.Must(nil, err)
 		if covered := p.Status != "AWAITING_SMS"; covered != c.covered {
 			t.Errorf("the panel of session %q: %s", c.session, p.Status)
 		}

@@ -10,24 +10,24 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// panelOrders returns the stored orders that have the number of the panel's link, as any of theirs.
-func (v *visit) panelOrders() ([]types.StoredOrder, error) {
-	spellings := pasted.OrderNumbers(v.panel.Order)
+// PanelOrders returns the stored orders that have the number of the panel's link, as any of theirs.
+func (v *Visit) PanelOrders() ([]types.StoredOrder, error) {
+	spellings := pasted.OrderNumbers(v.Panel.Order)
 	linked := func(no string) bool {
 		return slices.ContainsFunc(spellings, func(spelling string) bool { return strings.EqualFold(no, spelling) })
 	}
-	found, err := v.merchant.SearchOrders(v.Context(), v.panel.Order, client.Page{Limit: payMatches})
+	found, err := v.Merchant.SearchOrders(v.Context(), v.Panel.Order, client.Page{Limit: PayMatches})
 	return slices.DeleteFunc(found.Orders, func(o types.StoredOrder) bool { // a search also finds similar ones
 		return !slices.ContainsFunc(slices.Concat([]string{o.OrderNo}, domain.Each(o.OtherNumbers), domain.Each(o.TrackingNumbers)), linked)
 	}), err
 }
 
-// panelCovers reports whether a number names the order of the panel's link.
-func (v *visit) panelCovers(orderNo string) bool {
-	if orderNo == v.panel.Order {
+// PanelCovers reports whether a number names the order of the panel's link.
+func (v *Visit) PanelCovers(orderNo string) bool {
+	if orderNo == v.Panel.Order {
 		return true
 	}
-	all, _ := v.panelOrders() // after an error, nothing else is covered
+	all, _ := v.PanelOrders() // after an error, nothing else is covered
 	return slices.ContainsFunc(all, func(o types.StoredOrder) bool {
 		return o.OrderNo == orderNo || slices.Contains(domain.Each(o.OtherNumbers), orderNo)
 	})

@@ -10,46 +10,46 @@ import (
 	"github.com/amends-ledger/amends/internal/api/apitest"
 )
 
-// fieldErrorOf is the message beside a field; "" if there is none, or if the page has the box of errors as well.
-func fieldErrorOf(t *testing.T, page shown, name string) string {
+// FieldErrorOf is the message beside a field; "" if there is none, or if the page has the box of errors as well.
+func FieldErrorOf(t *testing.T, page Shown, name string) string {
 	t.Helper()
-	d := readDocument(t, page)
-	field := d.find("aria-invalid", "true")
-	if field == nil || attribute(field, "name") != name || d.find("class", "problem") != nil {
+	d := ReadDocument(t, page)
+	field := d.Find("aria-invalid", "true")
+	if field == nil || Attribute(field, "name") != name || d.Find("class", "problem") != nil {
 		return ""
 	}
-	return textOf(d.find("id", attribute(field, "aria-describedby")))
+	return TextOf(d.Find("id", Attribute(field, "aria-describedby")))
 }
 
 func TestErrorsAreBesideTheirField(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	b := s.as(apitest.Owner)
-	pay := func(pairs ...string) shown {
-		return b.post("/console/pay", append(pairs, "key", "k", "do", "ask", "order", "o1", "amount", "1.00", "reason", "shipping")...)
+	s := NewSite(t)
+	b := s.BrowserAs(apitest.Owner)
+	pay := func(pairs ...string) Shown {
+		return b.Post("/console/pay", append(pairs, "key", "k", "do", "ask", "order", "o1", "amount", "1.00", "reason", "shipping")...)
 	}
-	quota := func(pairs ...string) shown {
-		return b.post("/console/team/amy", append(pairs, "key", "q", "do", "quota", formField, "quota")...)
+	quota := func(pairs ...string) Shown {
+		return b.Post("/console/team/amy", append(pairs, "key", "q", "do", "quota", FormField, "quota")...)
 	}
-	for field, page := range map[string]shown{
+	for field, page := range map[string]Shown{
 		"amount":     pay("amount", "ten"),
 		"reason":     pay("reason", ""),
 		"payee":      pay("payee_kind", "bank", "payee", "DE89370400440532013009"),
 		"payee_kind": pay("payee", "622202666"),
-		"order":      b.get("/console/pay?order=none"),
-		"most":       b.get("/console/records?least=1&most=x"),
+		"order":      b.Get("/console/pay?order=none"),
+		"most":       b.Get("/console/records?least=1&most=x"),
 		"per_payout": quota("per_payout", "100.01", "daily", "100"),
 		"daily":      quota("daily", "100.01", "monthly", "100"),
 		"monthly":    quota("daily", "100", "monthly", "1.234"),
 	} {
-		if fieldErrorOf(t, page, field) == "" || page.status < http.StatusBadRequest {
-			t.Errorf("%s has no error of its own; status %d: %s", field, page.status, errorsOn(t, page))
+		if FieldErrorOf(t, page, field) == "" || page.Status < http.StatusBadRequest {
+			t.Errorf("%s has no error of its own; status %d: %s", field, page.Status, ErrorsOn(t, page))
 		}
 	}
-	if page := quota("per_payout", "100", "daily", "100"); page.status != http.StatusOK || !strings.Contains(page.html, `class="saved"`) {
-		t.Errorf("equal limits are not saved: status %d: %s", page.status, errorsOn(t, page))
+	if page := quota("per_payout", "100", "daily", "100"); page.Status != http.StatusOK || !strings.Contains(page.HTML, `class="saved"`) {
+		t.Errorf("equal limits are not saved: status %d: %s", page.Status, ErrorsOn(t, page))
 	}
-	if strings.Contains(b.get("/console/team/amy").html, `class="saved"`) {
+	if strings.Contains(b.Get("/console/team/amy").HTML, `class="saved"`) {
 		t.Error("the confirmation is shown twice")
 	}
 }
@@ -57,9 +57,9 @@ func TestErrorsAreBesideTheirField(t *testing.T) {
 // Previous leads back through the pages that Next led to, as far as the address remembers them.
 func TestPreviousPage(t *testing.T) {
 	t.Parallel()
-	pagerAt := func(address, next string) (*pager, string) {
-		v := &visit{Request: httptest.NewRequest(http.MethodGet, address, nil)}
-		return v.newPager(next), v.URL.Query().Get("cursor") + v.URL.Query().Get("status")
+	pagerAt := func(address, next string) (*Pager, string) {
+		v := &Visit{Request: httptest.NewRequest(http.MethodGet, address, nil)}
+		return v.NewPager(next), v.URL.Query().Get("cursor") + v.URL.Query().Get("status")
 	}
 	for _, pages := range []int{3, pagesBack + 5} {
 		address := "/list?status=PAID"

@@ -14,7 +14,7 @@ import (
 )
 
 // pastHandler is the merchant as of any time, and what changed since.
-var pastHandler = handler{of: &pastPage, get: showPast}
+var pastHandler = Handler{Of: &PastPage, Get: showPast}
 
 // pastDays is how far the slider goes back.
 const pastDays = 365
@@ -22,38 +22,38 @@ const pastDays = 365
 type pastView struct {
 	Ago, Most int    // days, of the slider
 	At        string // as the field for an exact time has it
-	Then      *moment
+	Then      *Moment
 	Moment    replay.Moment
 	Changes   []types.PastChange
 	More      int // changes that are not listed
 	Money     func(string) types.Money
 }
 
-func showPast(v *visit) (any, error) {
+func showPast(v *Visit) (any, error) {
 	view := &pastView{Most: pastDays, At: v.URL.Query().Get("at")}
 	at := view.At
 	if at == "" {
 		view.Ago, _ = strconv.Atoi(v.URL.Query().Get("ago")) // what is no number is now
 		view.Ago = min(max(view.Ago, 0), pastDays)
-		at = v.c.now().AddDate(0, 0, -view.Ago).Format(time.RFC3339Nano)
+		at = v.Console.Now().AddDate(0, 0, -view.Ago).Format(time.RFC3339Nano)
 	}
-	then, err := v.merchant.Past(v.Context(), at, "")
+	then, err := v.Merchant.Past(v.Context(), at, "")
 	if err != nil {
 		return nil, err
 	}
 	if err := json.Unmarshal(then.Moment, &view.Moment); err != nil {
 		return nil, err
 	}
-	view.Then = v.at(&view.Moment.At)
+	view.Then = v.At(&view.Moment.At)
 	view.Money = func(amount string) types.Money {
 		return types.Money{Amount: amount, Currency: string(view.Moment.Profile.Currency)}
 	}
-	since, err := v.merchant.Past(v.Context(), "", view.Moment.At.Format(time.RFC3339Nano))
+	since, err := v.Merchant.Past(v.Context(), "", view.Moment.At.Format(time.RFC3339Nano))
 	slices.SortStableFunc(since.Changes, func(a, b types.PastChange) int { return cmp.Compare(detail(a.What), detail(b.What)) })
 	for _, c := range since.Changes {
 		switch c.What = nameOf(v, c.What); {
 		case c.What == "":
-		case len(view.Changes) == rowsShown:
+		case len(view.Changes) == RowsShown:
 			view.More++
 		default:
 			view.Changes = append(view.Changes, c)
@@ -81,7 +81,7 @@ var usedAs = map[string]string{
 
 // nameOf is what people call a figure of a moment; "" for one that has no name, such as the limits
 // of a policy, whose version is named.
-func nameOf(v *visit, what string) string {
+func nameOf(v *Visit, what string) string {
 	listing, rest, _ := strings.Cut(what, ".")
 	of, key := "", rest
 	switch listing {
@@ -92,7 +92,7 @@ func nameOf(v *visit, what string) string {
 	default:
 		key = what
 	}
-	name := explain.Header(v.lang, listing, key)
+	name := explain.Header(v.Lang, listing, key)
 	if strings.ContainsAny(name, "._") {
 		return ""
 	}

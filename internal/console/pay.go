@@ -18,11 +18,11 @@ import (
 
 // payHandler pays a customer something for an order: what the order has had already, how much
 // is possible, and the request.
-var payHandler = handler{
-	of: &payPage, actions: []string{"ask", "check", "not_received"},
-	get: func(v *visit) (any, error) {
+var payHandler = Handler{
+	Of: &PayPage, Actions: []string{"ask", "check", "not_received"},
+	Get: func(v *Visit) (any, error) {
 		view := newPayView(v)
-		if v.wentBack() && view.Photos != nil {
+		if v.WentBack() && view.Photos != nil {
 			if err := view.Photos.read(v); err != nil {
 				return nil, err
 			}
@@ -36,26 +36,26 @@ var payHandler = handler{
 		}
 		only, err := view.find(v)
 		if only != "" {
-			return redirect(only), nil
+			return Redirect(only), nil
 		}
 		return view, err
 	},
-	post: func(v *visit) (any, error) {
+	Post: func(v *Visit) (any, error) {
 		view := newPayView(v)
 		to, err := view.submit(v)
 		switch {
 		case errors.Is(err, errNoOrder):
-			err = v.wrongField("order", "pay.unknown", "order", view.OrderNo)
-		case view.Room != nil && view.Room.NoRail && rejectsField(err, "payee"):
-			err = v.wrong("pay.no_rail")
-		case view.Order != nil && len(view.Order.PayeeKinds) > 0 && rejectsField(err, "payee"):
-			err = view.Account.rejected(v)
+			err = v.WrongField("order", "pay.unknown", "order", view.OrderNo)
+		case view.Room != nil && view.Room.NoRail && RejectsField(err, "payee"):
+			err = v.Wrong("pay.no_rail")
+		case view.Order != nil && len(view.Order.PayeeKinds) > 0 && RejectsField(err, "payee"):
+			err = view.Account.Rejected(v)
 		case to != nil:
 			return to, err
 		}
 		return view, err
 	},
-	again: showPayAgain,
+	Again: showPayAgain,
 }
 
 // errNoOrder means that the box holds no whole order number.
@@ -65,14 +65,14 @@ var errNoOrder = errors.New("no order has this number")
 var errNoCode = errors.New("the phone has had all the codes that it may get")
 
 // submit checks or requests the payout. It returns where to go on, if anywhere.
-func (p *payView) submit(v *visit) (to any, err error) {
+func (p *payView) submit(v *Visit) (to any, err error) {
 	if err := p.prepare(v); err != nil {
 		return nil, err
 	}
 	if p.Order == nil {
 		return nil, errNoOrder
 	}
-	if v.action() == "not_received" {
+	if v.Action() == "not_received" {
 		return p.report(v)
 	}
 	if p.Photos != nil {
@@ -84,7 +84,7 @@ func (p *payView) submit(v *visit) (to any, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if v.action() == "check" {
+	if v.Action() == "check" {
 		return nil, p.judge(v, q)
 	}
 	if err := p.confirmExempt(v, q); errors.Is(err, errNoCode) {
@@ -92,28 +92,28 @@ func (p *payView) submit(v *visit) (to any, err error) {
 	} else if err != nil {
 		return nil, err
 	}
-	asked, err := v.merchant.RequestPayout(v.Context(), q, v.key(""))
+	asked, err := v.Merchant.RequestPayout(v.Context(), q, v.Key(""))
 	if err != nil {
 		p.askAbout(v, err)
 		return nil, p.explainResend(v, err)
 	}
-	address := payoutAddress(asked.Value.PayoutNo)
+	address := PayoutAddress(asked.Value.PayoutNo)
 	if p.Photos != nil {
 		if attached := p.Photos.attach(v, asked.Value.PayoutNo); !attached {
 			address += "?photos=failed"
 		}
 	}
-	to, err = v.goOn(address)
-	if next, ok := to.(redirect); ok && q.Payee != "" && v.PostFormValue(confirmField) == "" { // no confirmation has shown the account
-		to = forward(next)
+	to, err = v.GoOn(address)
+	if next, ok := to.(Redirect); ok && q.Payee != "" && v.PostFormValue(ConfirmField) == "" { // no confirmation has shown the account
+		to = Forward(next)
 	}
 	return to, err
 }
 
 // confirmExempt asks for confirmation of a payout that would go out at once. For any other,
 // entering the SMS code is the confirmation.
-func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
-	answer, err := v.merchant.CheckPayout(v.Context(), q)
+func (p *payView) confirmExempt(v *Visit, q types.PayoutRequest) error {
+	answer, err := v.Merchant.CheckPayout(v.Context(), q)
 	if client.IsRefusal(err) { // otherwise the request records the refusal, or finds that it is a repetition
 		return p.askInstead(v, err)
 	}
@@ -125,49 +125,49 @@ func (p *payView) confirmExempt(v *visit, q types.PayoutRequest) error {
 		return err
 	}
 	payee := &types.Payout{Payee: answer.Payee, PayeeOrigin: answer.PayeeOrigin}
-	if q.Payee != "" && v.text("payee") != "" { // whoever typed it must be able to check every digit
+	if q.Payee != "" && v.Text("payee") != "" { // whoever typed it must be able to check every digit
 		payee.Payee = groupedAccount(q.Payee)
 	}
 	action := "pay"
 	if opensClaim(&answer) {
 		action = "pay_claim"
 	}
-	return v.confirm(confirmation{Action: action, Amount: &q.Money, Payout: payee, Figures: hashOf(answer.Payee), Facts: []keyValue{
-		v.fact("order_no", q.OrderNo),
-		{v.say("upload.field.item"), cmp.Or(q.Article, p.Order.Item)},
-		v.fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.fact("reason", reasonName(v, q.Reason)), v.fact("replaces", q.Replaces),
+	return v.Confirm(Confirmation{Action: action, Amount: &q.Money, Payout: payee, Figures: HashOf(answer.Payee), Facts: []KeyValue{
+		v.Fact("order_no", q.OrderNo),
+		{Key: v.Say("upload.field.item"), Value: cmp.Or(q.Article, p.Order.Item)},
+		v.Fact("customer_account", cmp.Or(q.Customer, p.Order.Customer)), v.Fact("reason", ReasonName(v, q.Reason)), v.Fact("replaces", q.Replaces),
 	}})
 }
 
 // payView is the page, and what was typed into it.
 type payView struct {
-	Form    *form
+	Form    *Form
 	OrderNo string
 	askedNo string // by which a split order was found: a stop can apply to only one of its numbers
 	Entry   string // where the person came from: one of domain.Entries
 	Order   *types.Order
-	Placed  *moment
+	Placed  *Moment
 	Status  string // of the order
 
 	External string // the ticket that the payout is for
 	Customer string // typed, for an order that names none
 
-	Matches     []orderRow // where OrderNo is the end of a number, or a customer
+	Matches     []OrderRow // where OrderNo is the end of a number, or a customer
 	MoreMatches bool
 	Unstored    []string // numbers that end with OrderNo, and that only payouts have
 	AsNumber    string   // see asWholeNumber
 	Ambiguous   bool     // OrderNo is a whole number of each match
-	Elsewhere   []orderElsewhere
+	Elsewhere   []OrderElsewhere
 	MayAdd      bool // an order by hand
 	Missing     *missingOrder
 	typing
 
 	Unit                                    *types.Money // has the currency of the amount
-	Account                                 accountFields
+	Account                                 AccountFields
 	Amount, Reason, BuyerNote, InternalNote string
 	Article                                 string   // chosen; "" is the whole order
 	Articles                                []string // of the order, if it has several
-	Reasons                                 []reasonOption
+	Reasons                                 []ReasonOption
 	Case                                    string       // the dispute case that this payout follows up
 	TotalAfter                              *types.Money // see totalAfter
 	Photos                                  *photosView  // nil if the user cannot attach any
@@ -180,33 +180,33 @@ type payView struct {
 	ByLink      bool        // the customer gets a link, whose page shows a note to them
 	NoClaimPage bool        // the shop pays by claim link, but none can be issued
 	Sent        bool        // the form was submitted, so it stays even if no payout is possible now
-	Closed      *problemBox // why the merchant cannot pay at all
+	Closed      *ProblemBox // why the merchant cannot pay at all
 	Room        *room
 	Judged      *verdict
 	Lately      []types.Payout // nobody has looked for an order yet
 	Several     bool           // whether several at once are open to the person
 	Try         string         // an order to try with, in a demo
 
-	Compensated *choice
+	Compensated *Choice
 	Awaited     *types.Payout  // see awaitedOnOtherOrder
 	MayMark     bool           // the order's customer
-	Records     []elsewhereRow // of what was paid elsewhere
+	Records     []ElsewhereRow // of what was paid elsewhere
 	MayRecord   bool           // a further one
 
 	InPanel bool
-	History []recordRow // of the order, in the panel
+	History []RecordRow // of the order, in the panel
 
 	PaidElsewhere string // see shopThatPaid
-	Rejection     string // see lastRejection
+	Rejection     string // see LastRejection
 }
 
 // newPayView is what the address and the form say.
-func newPayView(v *visit) *payView {
+func newPayView(v *Visit) *payView {
 	view := &payView{
-		Form: v.newForm(), OrderNo: pasted.Visible(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
+		Form: v.NewForm(), OrderNo: pasted.Visible(v.FormValue("order")), Entry: v.FormValue("entry"), Amount: strings.TrimSpace(v.FormValue("amount")),
 		Reason: v.FormValue("reason"), Article: v.FormValue("article"), BuyerNote: v.FormValue("buyer_note"), InternalNote: v.FormValue("internal_note"),
-		Customer: pasted.Visible(v.FormValue("customer_account")), Several: v.can("batch-payouts"), Sent: v.Method == http.MethodPost,
-		MayAdd: v.can("put-orders"), External: strings.TrimSpace(v.FormValue("external")), InPanel: v.panel != nil, Photos: newPhotosView(v),
+		Customer: pasted.Visible(v.FormValue("customer_account")), Several: v.Can("batch-payouts"), Sent: v.Method == http.MethodPost,
+		MayAdd: v.Can("put-orders"), External: strings.TrimSpace(v.FormValue("external")), InPanel: v.Panel != nil, Photos: newPhotosView(v),
 	}
 	if id := v.FormValue("case"); domain.IsPayoutNo(domain.PayoutOfDispute(id)) {
 		view.Case = id
@@ -232,26 +232,26 @@ func (p *payView) HasExtras() bool {
 const latelyShown = 5
 
 // prepare finds what the API says of the order and of what is possible for it.
-func (p *payView) prepare(v *visit) error {
+func (p *payView) prepare(v *Visit) error {
 	ctx := v.Context()
 	if p.OrderNo == "" {
-		if demo := v.c.o.Demo; demo != nil && demo.Order != nil {
-			p.Try = demo.Order(ctx, v.merchant.ID())
+		if demo := v.Console.Options.Demo; demo != nil && demo.Order != nil {
+			p.Try = demo.Order(ctx, v.Merchant.ID())
 		}
-		if v.about.Service.State != "open" { // then there is something else to do first
-			obstacles, err := obstacles(v)
+		if v.About.Service.State != "open" { // then there is something else to do first
+			obstacles, err := Obstacles(v)
 			if err != nil {
 				return err
 			}
 			if len(obstacles.Failures) > 0 {
-				p.Closed = &problemBox{Title: v.say("pay.impossible"), Rules: v.problem(obstacles).Rules}
+				p.Closed = &ProblemBox{Title: v.Say("pay.impossible"), Rules: v.Problem(obstacles).Rules}
 			}
 		}
 		filter := client.PayoutFilter{}
-		if v.caller.Role == string(domain.RoleAgent) {
-			filter.Agent = v.caller.Subject
+		if v.Caller.Role == string(domain.RoleAgent) {
+			filter.Agent = v.Caller.Subject
 		}
-		lately, err := v.merchant.PayoutsPage(ctx, filter, client.Page{Limit: latelyShown})
+		lately, err := v.Merchant.PayoutsPage(ctx, filter, client.Page{Limit: latelyShown})
 		p.Lately = lately.Payouts
 		return err
 	}
@@ -259,8 +259,8 @@ func (p *payView) prepare(v *visit) error {
 	if err != nil {
 		return err
 	}
-	p.Order, p.Placed, p.Status = &order, v.at(order.PlacedAt), orderState(v, cmp.Or(order.StateRead, order.State))
-	p.Account, p.Unit = newAccountFields(v, order.PayeeKinds), &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
+	p.Order, p.Placed, p.Status = &order, v.At(order.PlacedAt), OrderState(v, cmp.Or(order.StateRead, order.State))
+	p.Account, p.Unit = NewAccountFields(v, order.PayeeKinds), &types.Money{Amount: "0", Currency: v.About.Profile.Currency}
 	if p.InPanel {
 		if p.History, err = panelHistory(v, &order); err != nil {
 			return err
@@ -269,25 +269,25 @@ func (p *payView) prepare(v *visit) error {
 	if articles := domain.Each(order.Articles); len(articles) > 1 {
 		p.Articles = articles
 	}
-	p.Records, p.MayRecord = elsewhereRows(v, order.PaidElsewhere), p.Typed == nil && v.open(&paidElsewherePage)
+	p.Records, p.MayRecord = ElsewhereRows(v, order.PaidElsewhere), p.Typed == nil && v.Open(&PaidElsewherePage)
 	p.Compensated = compensated(v, p.OrderNo)
 	p.Awaited = awaitedOnOtherOrder(v, &order)
 	if err := p.checkOvertaken(v); err != nil {
 		return err
 	}
-	reasons, err := allowedReasons(v)
+	reasons, err := AllowedReasons(v)
 	if err != nil {
 		return err
 	}
 	if len(reasons) == 0 {
-		return v.wrong("pay.noreason")
+		return v.Wrong("pay.noreason")
 	}
-	p.Reasons = reasonOptions(v, reasons)
+	p.Reasons = ReasonOptions(v, reasons)
 	if err := p.relate(v); err != nil {
 		return err
 	}
 	p.PaidElsewhere = shopThatPaid(v, p.OrderNo)
-	p.Rejection, err = lastRejection(v, p.OrderNo)
+	p.Rejection, err = LastRejection(v, p.OrderNo)
 	if err != nil {
 		return err
 	}
@@ -309,9 +309,9 @@ func (p *payView) prepare(v *visit) error {
 	if p.Room.OnlyReason != "" {
 		p.offerOnly(v, p.Room.OnlyReason)
 	}
-	p.MayMark = !p.InPanel && order.Customer != "" && !isErased(order.Customer) && v.open(&marksPage)
-	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.deciding.PayeeSource == domain.PayeeSourceClaim
-	p.ByLink = v.deciding.PayeeSource == domain.PayeeSourceClaim && !p.NoClaimPage
+	p.MayMark = !p.InPanel && order.Customer != "" && !IsErased(order.Customer) && v.Open(&MarksPage)
+	p.NoClaimPage = p.Room.NeedsPayee && !p.Room.NoRail && (order.Payee == "" || p.Room.PayeeAbsent) && v.Deciding.PayeeSource == domain.PayeeSourceClaim
+	p.ByLink = v.Deciding.PayeeSource == domain.PayeeSourceClaim && !p.NoClaimPage
 	p.Room.ClaimReview = claimReview(v, &order, p.Room)
 	overdrawn := order.Remaining != nil && strings.HasPrefix(order.Remaining.Amount, "-") // by a payout that did not arrive
 	if p.Room.Obstacle != nil || p.Room.OnlyReason != "" || overdrawn {
@@ -321,12 +321,12 @@ func (p *payView) prepare(v *visit) error {
 }
 
 // request is what the form asks for.
-func (p *payView) request(v *visit) (types.PayoutRequest, error) {
+func (p *payView) request(v *Visit) (types.PayoutRequest, error) {
 	q := p.newRequest("")
 	if p.Room.NeedsCustomer {
 		q = p.newRequest(p.Customer)
 		if !person.Identifies(p.Customer) {
-			return q, v.wrongField("customer_account", "pay.customer.missing")
+			return q, v.WrongField("customer_account", "pay.customer.missing")
 		}
 	}
 	q.Reason, q.BuyerNote, q.InternalNote, q.External = p.Reason, p.BuyerNote, p.InternalNote, p.External
@@ -334,7 +334,7 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		q.Article = p.Article
 	}
 	var err error
-	if q.Money, err = money(v, p.Amount); err != nil {
+	if q.Money, err = Money(v, p.Amount); err != nil {
 		return q, err
 	}
 	if err := p.relation.complete(v, &q); err != nil {
@@ -346,7 +346,7 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 	if err := p.Choice.checkNotBoth(v, &p.Account); err != nil {
 		return q, err
 	}
-	if q.Payee, err = p.Account.payee(v); err != nil {
+	if q.Payee, err = p.Account.Payee(v); err != nil {
 		return q, err
 	}
 	if p.Choice != nil {
@@ -355,28 +355,28 @@ func (p *payView) request(v *visit) (types.PayoutRequest, error) {
 		}
 	}
 	if p.Reason == "" {
-		return q, v.wrongField("reason", "pay.reason.missing")
+		return q, v.WrongField("reason", "pay.reason.missing")
 	}
 	return q, nil
 }
 
-// money is an amount as people type it, with a sign, commas, wide digits or an input method's
+// Money is an amount as people type it, with a sign, commas, wide digits or an input method's
 // full stop, in the merchant's currency.
-func money(v *visit, text string) (types.Money, error) {
+func Money(v *Visit, text string) (types.Money, error) {
 	if strings.TrimSpace(text) == "" {
-		return types.Money{}, v.wrongAmount(text, "pay.amount.missing")
+		return types.Money{}, v.WrongAmount(text, "pay.amount.missing")
 	}
-	currency := domain.Currency(v.about.Profile.Currency)
-	a, err := typedAmount(text, currency)
+	currency := domain.Currency(v.About.Profile.Currency)
+	a, err := TypedAmount(text, currency)
 	if err != nil { // another currency is an error
-		return types.Money{}, v.wrongAmount(text, "pay.amount.wrong", "text", text)
+		return types.Money{}, v.WrongAmount(text, "pay.amount.wrong", "text", text)
 	}
 	m, err := domain.ParseMoney(a.Text, currency)
 	if err != nil {
-		return types.Money{}, v.wrongAmount(text, "pay.amount.wrong", "text", text)
+		return types.Money{}, v.WrongAmount(text, "pay.amount.wrong", "text", text)
 	}
 	if a.Negative || m.Minor <= 0 {
-		return types.Money{}, v.wrongAmount(text, "pay.amount.positive")
+		return types.Money{}, v.WrongAmount(text, "pay.amount.positive")
 	}
 	return types.Money{Amount: m.Amount(), Currency: string(currency)}, nil
 }
@@ -384,7 +384,8 @@ func money(v *visit, text string) (types.Money, error) {
 // thousands matches 5,000. In a file that may be five, but nobody types three decimals that a currency lacks.
 var thousands = regexp.MustCompile(`^\D*[1-9]\d{0,2},\d{3}\D*$`)
 
-func typedAmount(text string, currency domain.Currency) (cell.Amount, error) {
+// TypedAmount parses an amount as people type or paste it.
+func TypedAmount(text string, currency domain.Currency) (cell.Amount, error) {
 	text = strings.ReplaceAll(pasted.Number(text), "。", ".")
 	scale, _ := currency.Scale() // a merchant has none that is not known
 	if scale < 3 && thousands.MatchString(text) {

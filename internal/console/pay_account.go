@@ -14,8 +14,8 @@ import (
 	"github.com/amends-ledger/amends/rails"
 )
 
-// accountFields are the part of the Pay form that names an account.
-type accountFields struct {
+// AccountFields are the part of the Pay form that names an account.
+type AccountFields struct {
 	Kinds                []string // that the merchant's rail pays
 	Kind, Number, Holder string
 	// Doubtful is a number that does not fit its kind, and Checked the one that the user vouched for.
@@ -25,13 +25,13 @@ type accountFields struct {
 	pasted  pasted.Account
 }
 
-// newAccountFields reads the submitted account. Number and Holder become what was read, unless that would
+// NewAccountFields reads the submitted account. Number and Holder become what was read, unless that would
 // lose something that the text says.
-func newAccountFields(v *visit, kinds []string) accountFields {
+func NewAccountFields(v *Visit, kinds []string) AccountFields {
 	if len(kinds) == 0 {
 		kinds = []string{rails.KindBank, rails.KindAlipay, rails.KindWechat}
 	}
-	a := accountFields{Kinds: kinds, Kind: v.text("payee_kind"), Number: v.text("payee"), Holder: v.text("payee_name"), Checked: v.text("payee_checked")}
+	a := AccountFields{Kinds: kinds, Kind: v.Text("payee_kind"), Number: v.Text("payee"), Holder: v.Text("payee_name"), Checked: v.Text("payee_checked")}
 	if len(kinds) == 1 {
 		a.Kind = kinds[0]
 	}
@@ -51,7 +51,7 @@ func newAccountFields(v *visit, kinds []string) accountFields {
 }
 
 // ownKind reads an account of a kind that an embedding program has declared, which may have any form.
-func (a *accountFields) ownKind() (rails.Account, bool) {
+func (a *AccountFields) ownKind() (rails.Account, bool) {
 	account, err := rails.ReadAccount(a.Number, a.Kinds...)
 	if err != nil {
 		account, err = rails.ReadAccount(a.Kind+":"+a.Number, a.Kinds...)
@@ -60,12 +60,12 @@ func (a *accountFields) ownKind() (rails.Account, bool) {
 	return account, err == nil && !slices.Contains(rails.Kinds, account.Kind)
 }
 
-func (a *accountFields) namesTwoHolders() bool {
+func (a *AccountFields) namesTwoHolders() bool {
 	return a.pasted.Holder != "" && a.pasted.Holder != a.account.Name
 }
 
-// payee is the account as the API takes it; "" if none was entered.
-func (a *accountFields) payee(v *visit) (string, error) {
+// Payee is the account as the API takes it; "" if none was entered.
+func (a *AccountFields) Payee(v *Visit) (string, error) {
 	if a.Number == "" && a.Holder == "" {
 		return "", nil
 	}
@@ -79,58 +79,59 @@ func (a *accountFields) payee(v *visit) (string, error) {
 	case a.account.ID == "":
 		return "", a.unread(v)
 	case a.account.Kind == "":
-		return "", v.wrongField("payee_kind", "pay.payee.kind.missing")
+		return "", v.WrongField("payee_kind", "pay.payee.kind.missing")
 	case a.namesTwoHolders():
-		return "", v.wrongField("payee_name", "pay.payee.holder.other", "name", a.pasted.Holder)
+		return "", v.WrongField("payee_name", "pay.payee.holder.other", "name", a.pasted.Holder)
 	}
 	account, err := rails.ReadAccount(a.account.Kind+":"+a.account.ID, a.Kinds...)
 	if err != nil || strings.Contains(account.ID, ":") {
-		return "", a.rejected(v)
+		return "", a.Rejected(v)
 	}
 	account.Name = a.account.Name
 	defect, _ := errors.AsType[accountcheck.Defect](accountcheck.Check(account.Kind, account.ID, account.Name))
 	switch {
 	case defect != "" && defect != accountcheck.MaskedName:
-		return "", v.wrongField("payee", string(defect))
+		return "", v.WrongField("payee", string(defect))
 	case account.Kind == rails.KindBank && account.Name == "":
-		return "", v.wrongField("payee_name", "pay.payee.holder.missing")
+		return "", v.WrongField("payee_name", "pay.payee.holder.missing")
 	case defect == accountcheck.MaskedName:
-		return "", v.wrongField("payee_name", "claimpage.field.name.error")
+		return "", v.WrongField("payee_name", "claimpage.field.name.error")
 	case looks != "" && looks != account.Kind:
 		if a.Doubtful = account.ID; a.Checked != a.Doubtful {
-			return "", v.wrongField("payee", "pay.payee.kind.doubt", "kind", v.say("account.kind."+looks))
+			return "", v.WrongField("payee", "pay.payee.kind.doubt", "kind", v.Say("account.kind."+looks))
 		}
 	case accountcheck.Doubtful(account.Kind, account.ID):
 		if a.Doubtful = account.ID; a.Checked != a.Doubtful {
-			return "", v.wrongField("payee", "account.card")
+			return "", v.WrongField("payee", "account.card")
 		}
 	}
 	return account.Text(), nil
 }
 
 // unpayable names the kinds that the shop can pay.
-func (a *accountFields) unpayable(v *visit) error {
+func (a *AccountFields) unpayable(v *Visit) error {
 	var names []string
 	for _, kind := range a.Kinds {
-		names = append(names, v.say("pay.payee.kind."+kind))
+		names = append(names, v.Say("pay.payee.kind."+kind))
 	}
-	return v.wrongField("payee", "pay.payee.kind.other", "kinds", texts.In(string(v.lang)).Join("clauses", names))
+	return v.WrongField("payee", "pay.payee.kind.other", "kinds", texts.In(string(v.Lang)).Join("clauses", names))
 }
 
 // unread asks for the number, with the cause if that is known.
-func (a *accountFields) unread(v *visit) error {
+func (a *AccountFields) unread(v *Visit) error {
 	if defect, ok := errors.AsType[accountcheck.Defect](accountcheck.Check(rails.KindBank, a.Number, "")); ok {
-		return v.wrongField("payee", string(defect))
+		return v.WrongField("payee", string(defect))
 	}
 	if a.pasted.Kind == rails.KindWechat { // customers give their WeChat ID, which cannot be paid
-		return a.rejected(v)
+		return a.Rejected(v)
 	}
-	return v.wrongField("payee", "pay.payee.unread")
+	return v.WrongField("payee", "pay.payee.unread")
 }
 
 var fourCharacters = regexp.MustCompile(`.{1,4}`)
 
-func inFours(number string) string {
+// InFours groups a card number as it is printed.
+func InFours(number string) string {
 	return strings.Join(fourCharacters.FindAllString(number, -1), " ")
 }
 
@@ -140,23 +141,23 @@ func groupedAccount(payee string) string {
 	if err != nil || account.Kind != rails.KindBank {
 		return payee
 	}
-	return strings.Replace(payee, account.ID, inFours(account.ID), 1)
+	return strings.Replace(payee, account.ID, InFours(account.ID), 1)
 }
 
 // typedAccount is the account in the submitted form, with a bank's number in groups of four.
-func typedAccount(v *visit) []keyValue {
-	a := newAccountFields(v, nil)
+func typedAccount(v *Visit) []KeyValue {
+	a := NewAccountFields(v, nil)
 	number := a.Number
 	if account, err := rails.ReadAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
-		number = inFours(account.ID)
+		number = InFours(account.ID)
 	}
-	return []keyValue{{v.say("pay.payee.number"), number}, {v.say("pay.payee.holder"), a.Holder}}
+	return []KeyValue{{Key: v.Say("pay.payee.number"), Value: number}, {Key: v.Say("pay.payee.holder"), Value: a.Holder}}
 }
 
-// rejected says what an account of the chosen kind looks like, and recommends no other kind.
-func (a *accountFields) rejected(v *visit) error {
+// Rejected says what an account of the chosen kind looks like, and recommends no other kind.
+func (a *AccountFields) Rejected(v *Visit) error {
 	kind := a.Kinds[max(slices.Index(a.Kinds, a.account.Kind), 0)]
-	return v.wrongField("payee", "pay.payee.wrong."+strings.TrimSuffix(kind, "-auth"))
+	return v.WrongField("payee", "pay.payee.wrong."+strings.TrimSuffix(kind, "-auth"))
 }
 
 // doubtfulCard reports whether a payee is a card number that fails its check.

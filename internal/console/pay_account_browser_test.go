@@ -8,18 +8,18 @@ import (
 )
 
 func TestLongestCardFitsItsField(t *testing.T) {
-	s := newTypingShop(t)
-	s.addOrderWithoutAccount("t1", "lily")
-	b := newChrome(t, s.site).tab(look{phone, "en", false, true})
-	b.open(Root + "/login")
-	b.logInAs("wang")
-	for _, width := range []int64{320, 360, phone, desk} {
-		b.turn(look{width, "zh-Hans", false, true})
+	s := NewTypingShop(t)
+	s.AddOrderWithoutAccount("t1", "lily")
+	b := NewChrome(t, s.Site).Tab(Look{Width: Phone, Lang: "en", Dark: false, Script: true})
+	b.Open(Root + "/login")
+	b.LogInAs("wang")
+	for _, width := range []int64{320, 360, Phone, Desk} {
+		b.Turn(Look{Width: width, Lang: "zh-Hans", Dark: false, Script: true})
 		for name, path := range map[string]string{"pay": "/pay?order=t1", "order": "/edit/order"} {
-			b.open(Root + path)
-			b.fill("payee", "6200 0000 0000 0000 008")
-			b.picture(fmt.Sprint("card-", name, width))
-			fits := ask[bool](b, `{
+			b.Open(Root + path)
+			b.Fill("payee", "6200 0000 0000 0000 008")
+			b.Picture(fmt.Sprint("card-", name, width))
+			fits := Ask[bool](b, `{
 				const field = document.activeElement;
 				field.scrollWidth <= field.clientWidth && field.offsetWidth <= field.parentElement.offsetWidth;
 			}`)

@@ -11,15 +11,15 @@ import (
 
 func TestPayAndTheAPIRejectRuinedAccounts(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	amy := s.as(apitest.Agent)
+	s := NewSite(t)
+	amy := s.BrowserAs(apitest.Agent)
 	for number, message := range map[string]string{
 		"6.22202E+18": "account.rounded", "6,22202E+18": "account.rounded", "6222****0128": "account.masked",
 	} {
-		form := amy.get(Root + "/pay?order=o1")
-		amy.pressOn(form, "ask", "amount", "5", "reason", "shipping", "payee_kind", "bank", "payee", number, "payee_name", "Lin Mei").has(t, english(message))
+		form := amy.Get(Root + "/pay?order=o1")
+		amy.PressOn(form, "ask", "amount", "5", "reason", "shipping", "payee_kind", "bank", "payee", number, "payee_name", "Lin Mei").Has(t, English(message))
 		_, err := s.As(apitest.Owner).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "shipping", Payee: "bank:" + number})
-		if !rejectsField(err, "payee") {
+		if !RejectsField(err, "payee") {
 			t.Errorf("the API takes %s: %v", number, err)
 		}
 	}
@@ -27,10 +27,10 @@ func TestPayAndTheAPIRejectRuinedAccounts(t *testing.T) {
 
 func TestAccountThatLooksRoundedCanBePaid(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	amy := s.as(apitest.Agent)
-	form := amy.get(Root + "/pay?order=o1")
-	amy.pressOn(form, "ask", "amount", "5", "reason", "shipping", "payee_kind", "bank", "payee", "3100012345678910", "payee_name", "Lin Mei").has(t, english("account.card"))
+	s := NewSite(t)
+	amy := s.BrowserAs(apitest.Agent)
+	form := amy.Get(Root + "/pay?order=o1")
+	amy.PressOn(form, "ask", "amount", "5", "reason", "shipping", "payee_kind", "bank", "payee", "3100012345678910", "payee_name", "Lin Mei").Has(t, English("account.card"))
 	request := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "shipping", Payee: "bank:3100012345678910, Lin Mei"}
 	if _, err := s.As(apitest.Owner).Merchant("m1").RequestPayout(t.Context(), request); err != nil {
 		t.Errorf("the API: %v", err)
@@ -39,14 +39,14 @@ func TestAccountThatLooksRoundedCanBePaid(t *testing.T) {
 
 func TestPayWarnsOfAnOrdersDoubtfulAccount(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	for number, want := range map[string]bool{"6222021234567890000": true, "6222021234567890128": false} {
 		facts := types.OrderFacts{Total: apitest.CNY("80.00"), Customer: "buyer", Payee: "bank:" + number + ", Lin Mei"}
 		if err := s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "o"+number, facts); err != nil {
 			t.Fatal(err)
 		}
-		page := s.as(apitest.Agent).get(Root + "/pay?order=o" + number)
-		if got := strings.Contains(page.html, `id="payee-doubtful"`); got != want {
+		page := s.BrowserAs(apitest.Agent).Get(Root + "/pay?order=o" + number)
+		if got := strings.Contains(page.HTML, `id="payee-doubtful"`); got != want {
 			t.Errorf("%s: warned %t", number, got)
 		}
 	}
@@ -54,9 +54,9 @@ func TestPayWarnsOfAnOrdersDoubtfulAccount(t *testing.T) {
 
 func TestPastedAccountFillsTheFieldsOrIsAskedFor(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.addOrderWithoutAccount("t1", "lily")
-	form := s.amy.get(Root + "/pay?order=t1")
+	s := NewTypingShop(t)
+	s.AddOrderWithoutAccount("t1", "lily")
+	form := s.Amy.Get(Root + "/pay?order=t1")
 	const card = "6200000000000013"
 	for _, c := range []struct{ text, typed, number, holder, question string }{
 		{card + "，张伟，工商银行，13900139123", "", card, "张伟", ""},
@@ -70,11 +70,11 @@ func TestPastedAccountFillsTheFieldsOrIsAskedFor(t *testing.T) {
 		{"13900000000", "林梅", "", "林梅", "pay.payee.kind.other"},
 		{"bank:13900000000", "林梅", "", "林梅", "pay.payee.kind.doubt"},
 	} {
-		page := s.amy.pressOn(form, "check", "amount", "5", "reason", "shipping", "payee", c.text, "payee_name", c.typed)
-		value := func(name string) string { return attribute(readDocument(t, page).find("name", name), "value") }
+		page := s.Amy.PressOn(form, "check", "amount", "5", "reason", "shipping", "payee", c.text, "payee_name", c.typed)
+		value := func(name string) string { return Attribute(ReadDocument(t, page).Find("name", name), "value") }
 		if value("payee") != cmp.Or(c.number, c.text) || value("payee_name") != c.holder {
 			t.Errorf("%s: the fields have %q and %q", c.text, value("payee"), value("payee_name"))
 		}
-		page.has(t, fragment(cmp.Or(c.question, "pay.judged.code")))
+		page.Has(t, Fragment(cmp.Or(c.question, "pay.judged.code")))
 	}
 }

@@ -13,16 +13,16 @@ import (
 
 func TestOnlyItsRequesterReusesAnAccount(t *testing.T) {
 	t.Parallel()
-	s, ctx := newClearingSite(t), t.Context()
+	s, ctx := NewClearingSite(t), t.Context()
 	put := func(order, customer string) {
-		s.must(nil, s.platform().PutOrder(ctx, order, types.OrderFacts{State: "completed", Customer: customer, Total: apitest.CNY("800.00")}))
+		s.Must(nil, s.Platform().PutOrder(ctx, order, types.OrderFacts{State: "completed", Customer: customer, Total: apitest.CNY("800.00")}))
 	}
 	put("r1", "lily")
 	put("r2", "lily")
-	first := s.enterCode(s.amy, s.amy.act(Root+"/pay", "ask", "order", "r1", "amount", "80", "reason", "shipping", "payee", "13812340001", "payee_name", "Li Lei"))
-	s.wang.confirmed(s.wang.act(first.at, "reject"))
+	first := s.EnterCode(s.Amy, s.Amy.Act(Root+"/pay", "ask", "order", "r1", "amount", "80", "reason", "shipping", "payee", "13812340001", "payee_name", "Li Lei"))
+	s.Wang.Confirmed(s.Wang.Act(first.At, "reject"))
 	again := func(as client.Token, order, payee string) (string, error) {
-		asked, err := s.As(as).Merchant("m1").RequestPayout(ctx, types.PayoutRequest{OrderNo: order, Money: apitest.CNY("70.00"), Reason: "shipping", Payee: payee, PayeeOf: payoutAt(first)})
+		asked, err := s.As(as).Merchant("m1").RequestPayout(ctx, types.PayoutRequest{OrderNo: order, Money: apitest.CNY("70.00"), Reason: "shipping", Payee: payee, PayeeOf: PayoutAt(first)})
 		if err != nil {
 			return "", err
 		}
@@ -30,7 +30,7 @@ func TestOnlyItsRequesterReusesAnAccount(t *testing.T) {
 	}
 	rejected := func(as client.Token, order, payee string) {
 		t.Helper()
-		if _, err := again(as, order, payee); !rejectsField(err, "payee_of") {
+		if _, err := again(as, order, payee); !RejectsField(err, "payee_of") {
 			t.Errorf("got %v, want payee_of to be rejected", err)
 		}
 	}
@@ -39,36 +39,36 @@ func TestOnlyItsRequesterReusesAnAccount(t *testing.T) {
 	rejected(apitest.Agent, "r1", "alipay:13812340002, Han Mei")
 
 	no, err := again(apitest.Agent, "r1", "")
-	s.must(nil, err)
-	was, err := s.owner().Payout(ctx, payoutAt(first))
-	s.must(nil, err)
-	if now, err := s.owner().Payout(ctx, no); err != nil || now.PayeeID != was.PayeeID || now.PayeeOrigin != "added" {
+	s.Must(nil, err)
+	was, err := s.Owner().Payout(ctx, PayoutAt(first))
+	s.Must(nil, err)
+	if now, err := s.Owner().Payout(ctx, no); err != nil || now.PayeeID != was.PayeeID || now.PayeeOrigin != "added" {
 		t.Errorf("the new payout is %+v, %v; want the typed account %s", now, err, was.PayeeID)
 	}
 	put("r1", "rose")
 	rejected(apitest.Agent, "r1", "")
 }
 
-// payAgain follows the offer on a payout's page.
-func (b *browser) payAgain(no string) shown {
-	b.s.t.Helper()
-	offer := readDocument(b.s.t, b.get(payoutAddress(no))).find("id", "again")
+// PayAgain follows the offer on a payout's page.
+func (b *Browser) PayAgain(no string) Shown {
+	b.S.T.Helper()
+	offer := ReadDocument(b.S.T, b.Get(PayoutAddress(no))).Find("id", "again")
 	if offer == nil {
-		b.s.t.Fatalf("%s does not offer Pay again", no)
+		b.S.T.Fatalf("%s does not offer Pay again", no)
 	}
-	return b.get(attribute(offer, "href"))
+	return b.Get(Attribute(offer, "href"))
 }
 
-// answers are the values of a page's ticks of one name, and those that are ticked.
-func answers(t *testing.T, page shown, name string) (all, ticked []string) {
+// Answers are the values of a page's ticks of one name, and those that are ticked.
+func Answers(t *testing.T, page Shown, name string) (all, ticked []string) {
 	t.Helper()
-	for n := range readDocument(t, page).root.Descendants() {
-		if !isTick(n) || attribute(n, "name") != name {
+	for n := range ReadDocument(t, page).Root.Descendants() {
+		if !IsTick(n) || Attribute(n, "name") != name {
 			continue
 		}
-		all = append(all, attribute(n, "value"))
-		if hasAttribute(n, "checked") {
-			ticked = append(ticked, attribute(n, "value"))
+		all = append(all, Attribute(n, "value"))
+		if HasAttribute(n, "checked") {
+			ticked = append(ticked, Attribute(n, "value"))
 		}
 	}
 	return all, ticked
@@ -76,61 +76,61 @@ func answers(t *testing.T, page shown, name string) (all, ticked []string) {
 
 func TestPayAgainReplacesWhateverIsEdited(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	first, amy := s.returned("o1", "12.00", "shipping"), s.as(apitest.Agent)
-	form, otherTab := amy.payAgain(first), amy.payAgain(first)
-	form.has(t, `id="replaces"`, `value="12.00"`)
-	form.lacks(t, `name="unpaid"`, `name="account"`, `id="at-risk"`)
+	s := NewSite(t)
+	first, amy := s.Returned("o1", "12.00", "shipping"), s.BrowserAs(apitest.Agent)
+	form, otherTab := amy.PayAgain(first), amy.PayAgain(first)
+	form.Has(t, `id="replaces"`, `value="12.00"`)
+	form.Lacks(t, `name="unpaid"`, `name="account"`, `id="at-risk"`)
 
-	second := amy.pressOn(form, "ask", "amount", "15", "reason", "quality")
-	if got := s.payout(payoutAt(second)).Replaces; got != first {
+	second := amy.PressOn(form, "ask", "amount", "15", "reason", "quality")
+	if got := s.Payout(PayoutAt(second)).Replaces; got != first {
 		t.Errorf("the new payout replaces %q, want %s", got, first)
 	}
-	second.has(t, `id="chain"`, `<p class="what"><a href="`+payoutAddress(first)+`"`, fragment("record.step.replacement"))
-	amy.get(payoutAddress(first)).lacks(t, `id="again"`, `id="unpaid"`)
-	amy.get(form.at).has(t, `id="not-replaceable"`)
-	amy.pressOn(otherTab, "ask", "amount", "13").hasStatus(t, http.StatusUnprocessableEntity)
-	amy.act(second.at, "cancel").has(t, english("confirm.cancel.replacement", "payout", first))
+	second.Has(t, `id="chain"`, `<p class="what"><a href="`+PayoutAddress(first)+`"`, Fragment("record.step.replacement"))
+	amy.Get(PayoutAddress(first)).Lacks(t, `id="again"`, `id="unpaid"`)
+	amy.Get(form.At).Has(t, `id="not-replaceable"`)
+	amy.PressOn(otherTab, "ask", "amount", "13").HasStatus(t, http.StatusUnprocessableEntity)
+	amy.Act(second.At, "cancel").Has(t, English("confirm.cancel.replacement", "payout", first))
 }
 
 func TestRefusedRequestIsOnlyRefilled(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	amy := s.as(apitest.Agent)
-	form := amy.payAgain(s.refuse("o1"))
-	form.lacks(t, `id="replaces"`)
-	made := amy.pressOn(form, "ask", "amount", "5")
-	if p := s.payout(payoutAt(made)); p.Replaces != "" || p.Status != "AWAITING_SMS" {
+	s := NewSite(t)
+	amy := s.BrowserAs(apitest.Agent)
+	form := amy.PayAgain(s.Refuse("o1"))
+	form.Lacks(t, `id="replaces"`)
+	made := amy.PressOn(form, "ask", "amount", "5")
+	if p := s.Payout(PayoutAt(made)); p.Replaces != "" || p.Status != "AWAITING_SMS" {
 		t.Errorf("the payout is %s and replaces %q", p.Status, p.Replaces)
 	}
 }
 
 func TestPayAsksAboutUnpaidPayouts(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	first, amy := s.returned("o1", "5.00", "shipping"), s.as(apitest.Agent)
-	form := amy.get(Root + "/pay?order=o1")
-	all, ticked := answers(t, form, "unpaid")
+	s := NewSite(t)
+	first, amy := s.Returned("o1", "5.00", "shipping"), s.BrowserAs(apitest.Agent)
+	form := amy.Get(Root + "/pay?order=o1")
+	all, ticked := Answers(t, form, "unpaid")
 	if !slices.Equal(all, []string{first, "additional " + first}) || ticked != nil {
 		t.Fatalf("the answers are %q, ticked %q", all, ticked)
 	}
-	amy.pressOn(form, "ask", "amount", "5", "reason", "shipping").has(t, english("pay.unpaid.missing"))
+	amy.PressOn(form, "ask", "amount", "5", "reason", "shipping").Has(t, English("pay.unpaid.missing"))
 
-	second := s.returned("o1", "6.00", "quality")
-	again := amy.pressOn(form, "ask", "amount", "5", "reason", "shipping", "unpaid", all[1])
-	again.has(t, english("pay.unpaid.changed"))
-	all, ticked = answers(t, again, "unpaid")
+	second := s.Returned("o1", "6.00", "quality")
+	again := amy.PressOn(form, "ask", "amount", "5", "reason", "shipping", "unpaid", all[1])
+	again.Has(t, English("pay.unpaid.changed"))
+	all, ticked = Answers(t, again, "unpaid")
 	if len(all) != 3 || ticked != nil {
 		t.Fatalf("after another return the answers are %q, ticked %q", all, ticked)
 	}
-	additional := amy.pressOn(again, "ask", "unpaid", all[2])
-	if p := s.payout(payoutAt(additional)); p.Replaces != "" || s.payout(first).UnpaidSince == nil {
+	additional := amy.PressOn(again, "ask", "unpaid", all[2])
+	if p := s.Payout(PayoutAt(additional)); p.Replaces != "" || s.Payout(first).UnpaidSince == nil {
 		t.Errorf("the additional payout replaces %q", p.Replaces)
 	}
-	amy.confirmed(amy.act(additional.at, "cancel"))
+	amy.Confirmed(amy.Act(additional.At, "cancel"))
 
-	replacement := amy.pressOn(amy.get(form.at), "ask", "amount", "7", "reason", "other", "unpaid", second)
-	if got := s.payout(payoutAt(replacement)).Replaces; got != second {
+	replacement := amy.PressOn(amy.Get(form.At), "ask", "amount", "7", "reason", "other", "unpaid", second)
+	if got := s.Payout(PayoutAt(replacement)).Replaces; got != second {
 		t.Errorf("the payout replaces %q, want %s", got, second)
 	}
 }
@@ -151,24 +151,24 @@ func TestReplacementAsksForItsAccount(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			s := newFormSite(t, openShop)
-			s.refusal.Store(nil)
+			s := NewFormSite(t, OpenShop)
+			s.Refusal.Store(nil)
 			facts := types.OrderFacts{State: "completed", Customer: "lily", Payee: "bank:6200000000000013, Lin Mei", Total: apitest.CNY("800.00")}
-			s.must(nil, s.platform().PutOrder(t.Context(), "r1", facts))
-			first := s.ask(apitest.Agent, types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("95.00"), Reason: "shipping", Payee: "bank:6200000000000021, Lin Mei"})
-			s.must(s.owner().Reject(t.Context(), first.PayoutNo, "20 is enough"))
+			s.Must(nil, s.Platform().PutOrder(t.Context(), "r1", facts))
+			first := s.Ask(apitest.Agent, types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("95.00"), Reason: "shipping", Payee: "bank:6200000000000021, Lin Mei"})
+			s.Must(s.Owner().Reject(t.Context(), first.PayoutNo, "20 is enough"))
 
-			b := s.session(c.as)
-			form := b.payAgain(first.PayoutNo)
-			form.has(t, "0013", "0021", "20 is enough")
-			all, ticked := answers(t, form, "account")
+			b := s.Session(c.as)
+			form := b.PayAgain(first.PayoutNo)
+			form.Has(t, "0013", "0021", "20 is enough")
+			all, ticked := Answers(t, form, "account")
 			if len(all) != 3 || ticked != nil {
 				t.Fatalf("the answers are %q, ticked %q", all, ticked)
 			}
-			b.pressOn(form, "ask", "amount", "20").has(t, english("pay.account.missing"))
-			b.pressOn(form, "ask", "amount", "20", "account", all[0], "payee", "bank:6200000000000039, Lin Mei").has(t, english("pay.account.both"))
-			made := b.pressOn(form, "ask", "amount", "20", "account", all[c.answer], "payee", c.typed)
-			if p := s.payout(payoutAt(made)); p.Replaces != first.PayoutNo || !strings.Contains(p.Payee, c.want) {
+			b.PressOn(form, "ask", "amount", "20").Has(t, English("pay.account.missing"))
+			b.PressOn(form, "ask", "amount", "20", "account", all[0], "payee", "bank:6200000000000039, Lin Mei").Has(t, English("pay.account.both"))
+			made := b.PressOn(form, "ask", "amount", "20", "account", all[c.answer], "payee", c.typed)
+			if p := s.Payout(PayoutAt(made)); p.Replaces != first.PayoutNo || !strings.Contains(p.Payee, c.want) {
 				t.Errorf("the payout replaces %q and goes to %q, want %s", p.Replaces, p.Payee, c.want)
 			}
 		})
@@ -178,7 +178,7 @@ func TestReplacementAsksForItsAccount(t *testing.T) {
 func TestReplacementWarnsOfARefusedAccount(t *testing.T) {
 	t.Parallel()
 	for code, warned := range map[string]bool{"account_closed": true, "other": false} {
-		s := newSite(t)
+		s := NewSite(t)
 		platform := s.As(apitest.Platform).Merchant("m1")
 		storeOrder := func(payee string) {
 			err := platform.PutOrder(t.Context(), "r1", types.OrderFacts{State: "completed", Customer: "lily", Payee: payee, Total: apitest.CNY("800.00")})
@@ -187,15 +187,15 @@ func TestReplacementWarnsOfARefusedAccount(t *testing.T) {
 			}
 		}
 		storeOrder("bank:6200000000000021, Lin Mei")
-		no := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("15.00"), Reason: "shipping"}, "PAID")
+		no := s.Send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("15.00"), Reason: "shipping"}, "PAID")
 		_, err := platform.ResolvePayout(t.Context(), no, types.Outcome{Outcome: "returned", Code: code, Evidence: "a letter from the bank"})
 		if err != nil {
 			t.Fatal(err)
 		}
 		storeOrder("bank:6200000000000013, Lin Mei")
-		form := s.upToDate(apitest.Agent).payAgain(no)
-		form.has(t, `value="same `+no)
-		if strings.Contains(form.html, english("pay.account.refused")) != warned {
+		form := s.UpToDate(apitest.Agent).PayAgain(no)
+		form.Has(t, `value="same `+no)
+		if strings.Contains(form.HTML, English("pay.account.refused")) != warned {
 			t.Errorf("after the code %s, warned is not %t", code, warned)
 		}
 	}
@@ -203,78 +203,78 @@ func TestReplacementWarnsOfARefusedAccount(t *testing.T) {
 
 func TestFollowUpKeepsItsCase(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, ledgerState{"case", (*formSite).followUpCase})
-	s.giveBack(s.payouts[1])
-	s.session(apitest.Owner).payAgain(s.payouts[1]).has(t, `id="replaces"`, `name="case" value="`+s.payouts[0])
+	s := NewFormSite(t, LedgerState{Name: "case", SetUp: (*FormSite).FollowUpCase})
+	s.GiveBack(s.Payouts[1])
+	s.Session(apitest.Owner).PayAgain(s.Payouts[1]).Has(t, `id="replaces"`, `name="case" value="`+s.Payouts[0])
 }
 
 func TestPayAgainInThePanel(t *testing.T) {
 	t.Parallel()
-	s := newPanelSite(t, deskOrigin)
-	own := s.send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "shipping", External: "T-1"}, "PAID")
-	s.giveBack(own)
-	otherTicket := s.returned("o1", "6.00", "quality")
-	b := s.frame(credentialFor(s.link("o1")))
-	if all, _ := answers(t, b.get(Root+"/pay"), "unpaid"); len(all) != 3 {
+	s := NewPanelSite(t, DeskOrigin)
+	own := s.Send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "shipping", External: "T-1"}, "PAID")
+	s.GiveBack(own)
+	otherTicket := s.Returned("o1", "6.00", "quality")
+	b := s.Frame(CredentialFor(s.Link("o1")))
+	if all, _ := Answers(t, b.Get(Root+"/pay"), "unpaid"); len(all) != 3 {
 		t.Errorf("the answers are %q, want both payouts and additional", all)
 	}
-	b.get(payAgainAddress("o1", otherTicket)).hasStatus(t, http.StatusForbidden)
-	made := b.pressOn(b.payAgain(own), "ask", "amount", "4")
-	if got := s.payout(payoutAt(made)).Replaces; got != own {
+	b.Get(PayAgainAddress("o1", otherTicket)).HasStatus(t, http.StatusForbidden)
+	made := b.PressOn(b.PayAgain(own), "ask", "amount", "4")
+	if got := s.Payout(PayoutAt(made)).Replaces; got != own {
 		t.Errorf("the payout replaces %q, want %s", got, own)
 	}
 }
 
 func TestPayAsksAboutAnOpenPayout(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	amy := s.as(apitest.Agent)
-	waiting := payoutAt(amy.act(Root+"/pay", "ask", "order", "o1", "amount", "5", "reason", "shipping"))
-	form := amy.act(Root+"/pay", "ask", "order", "o1", "amount", "7", "reason", "quality")
-	form.has(t, english("pay.unpaid.missing"))
-	all, _ := answers(t, form, "unpaid")
-	if !slices.Equal(all, []string{mistakePrefix + waiting, additionalPrefix + waiting}) {
+	s := NewSite(t)
+	amy := s.BrowserAs(apitest.Agent)
+	waiting := PayoutAt(amy.Act(Root+"/pay", "ask", "order", "o1", "amount", "5", "reason", "shipping"))
+	form := amy.Act(Root+"/pay", "ask", "order", "o1", "amount", "7", "reason", "quality")
+	form.Has(t, English("pay.unpaid.missing"))
+	all, _ := Answers(t, form, "unpaid")
+	if !slices.Equal(all, []string{MistakePrefix + waiting, AdditionalPrefix + waiting}) {
 		t.Fatalf("the answers are %q", all)
 	}
-	replacing := amy.act(Root+"/pay", "check", "order", "o1", "amount", "7", "reason", "quality", "unpaid", waiting)
-	replacing.has(t, english("advice.REPLACEMENT_FORBIDDEN/waiting"))
-	if p := s.payout(payoutAt(amy.pressOn(form, "ask", "unpaid", all[1]))); p.Status != "AWAITING_SMS" {
+	replacing := amy.Act(Root+"/pay", "check", "order", "o1", "amount", "7", "reason", "quality", "unpaid", waiting)
+	replacing.Has(t, English("advice.REPLACEMENT_FORBIDDEN/waiting"))
+	if p := s.Payout(PayoutAt(amy.PressOn(form, "ask", "unpaid", all[1]))); p.Status != "AWAITING_SMS" {
 		t.Errorf("the additional payout is %s", p.Status)
 	}
 }
 
 func TestPayAgainSentTwiceGetsItsFirstResponse(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, openShop)
-	s.refusal.Store(nil)
-	s.must(nil, s.Orders(t.Context(), "twice"))
-	no := s.send(types.PayoutRequest{OrderNo: "twice", Money: apitest.CNY("10.00"), Reason: "shipping"}, "PAID")
-	s.giveBack(no)
-	amy := s.session(apitest.Agent)
-	form := amy.payAgain(no)
-	first, second := amy.pressOn(form, "ask"), amy.pressOn(form, "ask")
-	if second.status != http.StatusOK || payoutAt(second) != payoutAt(first) {
-		t.Errorf("the second response is %d at %s, the first at %s", second.status, second.at, first.at)
+	s := NewFormSite(t, OpenShop)
+	s.Refusal.Store(nil)
+	s.Must(nil, s.Orders(t.Context(), "twice"))
+	no := s.Send(types.PayoutRequest{OrderNo: "twice", Money: apitest.CNY("10.00"), Reason: "shipping"}, "PAID")
+	s.GiveBack(no)
+	amy := s.Session(apitest.Agent)
+	form := amy.PayAgain(no)
+	first, second := amy.PressOn(form, "ask"), amy.PressOn(form, "ask")
+	if second.Status != http.StatusOK || PayoutAt(second) != PayoutAt(first) {
+		t.Errorf("the second response is %d at %s, the first at %s", second.Status, second.At, first.At)
 	}
 }
 
 func TestPayAgainQuestionsTheOrdersAccount(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	pay := func(order string) string {
 		facts := types.OrderFacts{State: "completed", Customer: order, Payee: "bank:6200000000000021, Lin Mei", Total: apitest.CNY("800.00")}
-		s.must(nil, s.platform().PutOrder(t.Context(), order, facts))
-		return s.send(types.PayoutRequest{OrderNo: order, Money: apitest.CNY("15.00"), Reason: "shipping"}, "PAID")
+		s.Must(nil, s.Platform().PutOrder(t.Context(), order, facts))
+		return s.Send(types.PayoutRequest{OrderNo: order, Money: apitest.CNY("15.00"), Reason: "shipping"}, "PAID")
 	}
 	returned, missing := pay("r1"), pay("r2")
-	s.amy.get(Root+"/pay?order=r1").lacks(t, `id="extras" open`)
-	s.giveBack(returned)
-	s.awaitStatus(returned, "RETURNED")
-	s.amy.payAgain(returned).has(t, `id="extras" open`, english("pay.account.refused"))
+	s.Amy.Get(Root+"/pay?order=r1").Lacks(t, `id="extras" open`)
+	s.GiveBack(returned)
+	s.AwaitStatus(returned, "RETURNED")
+	s.Amy.PayAgain(returned).Has(t, `id="extras" open`, English("pay.account.refused"))
 
-	opened := s.wang.act(payoutAddress(missing), "dispute", "kind", "not_received", "why", "nothing came")
-	s.wang.pressOn(opened, "uphold", "reason", "it did not arrive")
-	form := s.wang.payAgain(missing).html
+	opened := s.Wang.Act(PayoutAddress(missing), "dispute", "kind", "not_received", "why", "nothing came")
+	s.Wang.PressOn(opened, "uphold", "reason", "it did not arrive")
+	form := s.Wang.PayAgain(missing).HTML
 	folded := strings.Index(form, `id="extras">`)
 	if folded >= 0 && folded < strings.Index(form, `name="payee"`) {
 		t.Error("the field for another account is folded away")
@@ -283,36 +283,36 @@ func TestPayAgainQuestionsTheOrdersAccount(t *testing.T) {
 
 func TestPayNamesAClosing(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
-	s.giveBack(no)
-	_, err := s.owner().CloseUnpaid(t.Context(), []string{no}, "sent a voucher")
-	s.must(nil, err)
-	s.awaitStatus(no, "RETURNED")
-	s.amy.get(Root+"/pay?order=r1").has(t, "sent a voucher")
+	s := NewTypingShop(t)
+	no := s.SendToCard("", "r1", "20.00", "6200000000000013", "PAID")
+	s.GiveBack(no)
+	_, err := s.Owner().CloseUnpaid(t.Context(), []string{no}, "sent a voucher")
+	s.Must(nil, err)
+	s.AwaitStatus(no, "RETURNED")
+	s.Amy.Get(Root+"/pay?order=r1").Has(t, "sent a voucher")
 }
 
 func TestPayAgainOffersWhatIsOwed(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
-	s.giveBack(no)
-	typo := s.send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("80.00"), Reason: "quality", Replaces: no, PayeeOf: no}, "AWAITING_APPROVAL")
-	s.must(s.owner().Reject(t.Context(), typo, "too much"))
-	s.awaitStatus(typo, "REJECTED")
-	s.amy.payAgain(typo).has(t, `value="20.00"`)
-	s.amy.get(todoAddress).has(t, "<b>¥20.00</b>")
-	s.amy.get(payAgainAddress("r1", no)).has(t, "too much")
+	s := NewTypingShop(t)
+	no := s.SendToCard("", "r1", "20.00", "6200000000000013", "PAID")
+	s.GiveBack(no)
+	typo := s.Send(types.PayoutRequest{OrderNo: "r1", Money: apitest.CNY("80.00"), Reason: "quality", Replaces: no, PayeeOf: no}, "AWAITING_APPROVAL")
+	s.Must(s.Owner().Reject(t.Context(), typo, "too much"))
+	s.AwaitStatus(typo, "REJECTED")
+	s.Amy.PayAgain(typo).Has(t, `value="20.00"`)
+	s.Amy.Get(TodoAddress).Has(t, "<b>¥20.00</b>")
+	s.Amy.Get(PayAgainAddress("r1", no)).Has(t, "too much")
 }
 
 func TestFormOfADismissedCaseIsNoFollowUp(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	no := s.sendToCard("", "r1", "20.00", "6200000000000013", "PAID")
-	opened := s.wang.act(payoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
-	form := s.wang.get(Root + "/pay?order=r1&case=" + no + "-D1")
-	form.has(t, `id="follows"`)
-	s.wang.pressOn(opened, "dismiss", "reason", "it arrived")
-	checked := s.wang.pressOn(form, "check", "amount", "20", "reason", "quality", "payee", "6200000000000013 林梅")
-	checked.has(t, `name="unpaid" value="`+no)
+	s := NewTypingShop(t)
+	no := s.SendToCard("", "r1", "20.00", "6200000000000013", "PAID")
+	opened := s.Wang.Act(PayoutAddress(no), "dispute", "kind", "not_received", "why", "nothing came")
+	form := s.Wang.Get(Root + "/pay?order=r1&case=" + no + "-D1")
+	form.Has(t, `id="follows"`)
+	s.Wang.PressOn(opened, "dismiss", "reason", "it arrived")
+	checked := s.Wang.PressOn(form, "check", "amount", "20", "reason", "quality", "payee", "6200000000000013 林梅")
+	checked.Has(t, `name="unpaid" value="`+no)
 }

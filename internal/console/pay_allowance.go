@@ -8,11 +8,11 @@ import (
 )
 
 // addAllowance adds the reason that has its own allowance to the room that all other reasons have.
-func addAllowance(v *visit, r *room, limits types.PayoutLimits) *room {
+func addAllowance(v *Visit, r *room, limits types.PayoutLimits) *room {
 	a := limits.Allowance
 	if a == nil {
 		if isRefunded(limits.Obstacles) {
-			hint := step{Text: allowanceHint(v)}
+			hint := Step{Text: allowanceHint(v)}
 			r.Obstacle.Rules[0].Try = append(r.Obstacle.Rules[0].Try, hint)
 		}
 		return r
@@ -22,8 +22,8 @@ func addAllowance(v *visit, r *room, limits types.PayoutLimits) *room {
 	own := roomWithin(v, &limits)
 	switch {
 	case r.Obstacle == nil && own.Most != nil:
-		most, _ := showMoney(own.Most) // it accepts a Money
-		r.Allowance = v.say("pay.allowance", "reason", reasonName(v, a.Reason), "most", most)
+		most, _ := ShowMoney(own.Most) // it accepts a Money
+		r.Allowance = v.Say("pay.allowance", "reason", ReasonName(v, a.Reason), "most", most)
 	case own.Most != nil, refunded:
 		own.OnlyReason = a.Reason
 		return own
@@ -32,11 +32,11 @@ func addAllowance(v *visit, r *room, limits types.PayoutLimits) *room {
 }
 
 // allowanceHint says what keeps return postage from being paid on a refunded order.
-func allowanceHint(v *visit) string {
-	if p, err := v.nextPolicy(); err == nil && p.AllowanceAmount != nil {
-		return v.say("pay.allowance.disabled", "reason", reasonName(v, p.AllowanceReason))
+func allowanceHint(v *Visit) string {
+	if p, err := v.NextPolicy(); err == nil && p.AllowanceAmount != nil {
+		return v.Say("pay.allowance.disabled", "reason", ReasonName(v, p.AllowanceReason))
 	}
-	return v.say("pay.allowance.off")
+	return v.Say("pay.allowance.off")
 }
 
 func isRefunded(obstacles []types.Failure) bool {
@@ -47,12 +47,12 @@ func isRefunded(obstacles []types.Failure) bool {
 
 // offerOnly leaves one reason in the form. It selects it only if the form has none, so that a refund
 // never turns a sent form or Pay again into a payout for something else.
-func (p *payView) offerOnly(v *visit, reason string) {
-	p.Reasons = slices.DeleteFunc(p.Reasons, func(o reasonOption) bool { return o.Code != reason })
+func (p *payView) offerOnly(v *Visit, reason string) {
+	p.Reasons = slices.DeleteFunc(p.Reasons, func(o ReasonOption) bool { return o.Code != reason })
 	switch {
 	case p.Reason == "" && !p.Sent:
 		p.Reason = reason
 	case p.Reason != "" && p.Reason != reason:
-		p.LostReason = reasonName(v, p.Reason)
+		p.LostReason = ReasonName(v, p.Reason)
 	}
 }

@@ -15,25 +15,25 @@ import (
 
 func TestPayAsksForAMaskedCustomer(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	placed := clocktest.Now().Add(-time.Hour)
 	facts := types.OrderFacts{State: "交易成功", Customer: "t**", Total: apitest.CNY("300.00"), PlacedAt: &placed, CompletedAt: &placed}
 	if err := s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "T1", facts); err != nil {
 		t.Fatal(err)
 	}
-	b := s.as(apitest.Agent)
-	if strings.Contains(b.get(Root+"/pay?order=o1").html, `name="customer_account"`) {
+	b := s.BrowserAs(apitest.Agent)
+	if strings.Contains(b.Get(Root+"/pay?order=o1").HTML, `name="customer_account"`) {
 		t.Error("an order with a customer asks for one")
 	}
-	page := b.get(Root + "/pay?order=T1")
-	page.has(t, `name="customer_account"`, heading("label.order_state.completed"))
-	ask := func(customer, amount string) shown {
-		return b.pressOn(page, "ask", "amount", amount, "reason", "shipping", "customer_account", customer)
+	page := b.Get(Root + "/pay?order=T1")
+	page.Has(t, `name="customer_account"`, Heading("label.order_state.completed"))
+	ask := func(customer, amount string) Shown {
+		return b.PressOn(page, "ask", "amount", amount, "reason", "shipping", "customer_account", customer)
 	}
-	ask("", "5.00").has(t, `id="e-customer_account"`)
-	ask("t**", "5.00").has(t, `id="e-customer_account"`)
-	ask("tb_buyer", "").has(t, english("pay.amount.missing"), `value="tb_buyer"`)
-	no, ok := strings.CutPrefix(ask("tb_buyer", "5.00").at, Root+"/records/")
+	ask("", "5.00").Has(t, `id="e-customer_account"`)
+	ask("t**", "5.00").Has(t, `id="e-customer_account"`)
+	ask("tb_buyer", "").Has(t, English("pay.amount.missing"), `value="tb_buyer"`)
+	no, ok := strings.CutPrefix(ask("tb_buyer", "5.00").At, Root+"/records/")
 	if !ok {
 		t.Fatal("no payout was requested")
 	}
@@ -45,7 +45,7 @@ func TestPayAsksForAMaskedCustomer(t *testing.T) {
 // A rail needs an account for o1, and can pay that of o2.
 func TestPayAsksForThePayeeThatARailNeeds(t *testing.T) {
 	t.Parallel()
-	s := newSiteWith(t, nil, func(o *Options) {
+	s := NewSiteWith(t, nil, func(o *Options) {
 		api := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if strings.HasSuffix(r.URL.Path, "/limits") && r.URL.Query().Get("order_no") == "o1" {
@@ -59,14 +59,14 @@ func TestPayAsksForThePayeeThatARailNeeds(t *testing.T) {
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	b := s.as(apitest.Agent)
+	b := s.BrowserAs(apitest.Agent)
 	for order, payee := range map[string]string{"o1": "alipay:13800138000, Wang Ming", "o2": ""} {
-		page := b.get(Root + "/pay?order=" + order)
-		if asks := hasAttribute(readDocument(t, page).find("name", "payee"), "required"); asks != (payee != "") {
+		page := b.Get(Root + "/pay?order=" + order)
+		if asks := HasAttribute(ReadDocument(t, page).Find("name", "payee"), "required"); asks != (payee != "") {
 			t.Errorf("%s asks for a payee: %t", order, asks)
 		}
-		if got := b.pressOn(page, "ask", "amount", "5.00", "reason", "shipping", "payee", payee); !strings.HasPrefix(got.at, Root+"/records/P") {
-			t.Errorf("%s: %d %s", order, got.status, got.html)
+		if got := b.PressOn(page, "ask", "amount", "5.00", "reason", "shipping", "payee", payee); !strings.HasPrefix(got.At, Root+"/records/P") {
+			t.Errorf("%s: %d %s", order, got.Status, got.HTML)
 		}
 	}
 }
@@ -74,9 +74,9 @@ func TestPayAsksForThePayeeThatARailNeeds(t *testing.T) {
 // Pages offer only what can succeed, and say why the rest is missing.
 func TestBlockedPayout(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	ctx, owner, platform := t.Context(), s.As(apitest.Owner).Merchant("m1"), s.As(apitest.Platform).Merchant("m1")
-	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "quality", OrderNo: "o1"})
+	p := s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "quality", OrderNo: "o1"})
 	done := func(_ client.Answer[types.Changed], err error) {
 		t.Helper()
 		if err != nil {
@@ -85,8 +85,8 @@ func TestBlockedPayout(t *testing.T) {
 	}
 	check := func(as client.Token, stopped, blocked bool) {
 		t.Helper()
-		b := s.upToDate(as)
-		home, page := b.get(Root+"/home").html, b.get(Root+"/records/"+p.PayoutNo).html
+		b := s.UpToDate(as)
+		home, page := b.Get(Root+"/home").HTML, b.Get(Root+"/records/"+p.PayoutNo).HTML
 		if strings.Contains(home, `id="stopped"`) != stopped || strings.Contains(home, `class="button main" href="/console/pay"`) == stopped {
 			t.Errorf("%s, stopped %t: %s", as, stopped, home)
 		}

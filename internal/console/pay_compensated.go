@@ -14,19 +14,19 @@ const compensationsCounted = 100
 
 // compensated says how many promises an order's customer has received, also elsewhere, and links to those
 // payouts. It is nil if never, and for anyone who may not see them: the pay panel is limited to its one order.
-func compensated(v *visit, orderNo string) *choice {
-	if v.panel != nil || !v.can("list-payouts") {
+func compensated(v *Visit, orderNo string) *Choice {
+	if v.Panel != nil || !v.Can("list-payouts") {
 		return nil
 	}
 	paid := []string{string(domain.Paid)}
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: orderNo, Statuses: paid}, client.Page{Limit: compensationsCounted})
+	page, err := v.Merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: orderNo, Statuses: paid}, client.Page{Limit: compensationsCounted})
 	if err != nil { // paying does not depend on it
-		v.c.o.Log.WarnContext(v.Context(), "console: cannot count a customer's payouts", "error", err)
+		v.Console.Options.Log.WarnContext(v.Context(), "console: cannot count a customer's payouts", "error", err)
 		return nil
 	}
 	received := map[string]types.Money{} // by promise
 	for _, p := range page.Payouts {
-		if p.Promise != nil && !isZero(p.Promise.Received) {
+		if p.Promise != nil && !IsZero(p.Promise.Received) {
 			received[p.Promise.PromiseNo] = p.Promise.Received
 		}
 	}
@@ -34,23 +34,23 @@ func compensated(v *visit, orderNo string) *choice {
 	if len(amounts) == 0 {
 		return nil
 	}
-	money, _ := showMoney(sumAmounts(v, amounts)) // the API wrote them
-	c := &choice{Name: v.say("records.compensated", "n", len(amounts), "money", money)}
+	money, _ := ShowMoney(SumAmounts(v, amounts)) // the API wrote them
+	c := &Choice{Name: v.Say("records.compensated", "n", len(amounts), "money", money)}
 	if len(received) > 0 {
-		filter := recordFilter{CustomerOf: orderNo, Status: paid}
-		c.Href = Root + "/records" + filter.query()
+		filter := RecordFilter{CustomerOf: orderNo, Status: paid}
+		c.Href = Root + "/records" + filter.Query()
 	}
 	return c
 }
 
 // paidElsewhereToCustomerOf returns the amounts that are recorded on the customer's newest orders.
-func paidElsewhereToCustomerOf(v *visit, orderNo string) (amounts []types.Money) {
-	if !v.can("search-orders") {
+func paidElsewhereToCustomerOf(v *Visit, orderNo string) (amounts []types.Money) {
+	if !v.Can("search-orders") {
 		return nil
 	}
-	found, err := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: compensationsCounted}, client.CustomerOf(orderNo))
+	found, err := v.Merchant.SearchOrders(v.Context(), "", client.Page{Limit: compensationsCounted}, client.CustomerOf(orderNo))
 	if err != nil { // paying does not depend on it
-		v.c.o.Log.WarnContext(v.Context(), "console: cannot list a customer's orders", "error", err)
+		v.Console.Options.Log.WarnContext(v.Context(), "console: cannot list a customer's orders", "error", err)
 	}
 	seen := map[[2]string]bool{} // a part's record is also its main order's
 	for _, order := range found.Orders {
@@ -65,16 +65,16 @@ func paidElsewhereToCustomerOf(v *visit, orderNo string) (amounts []types.Money)
 
 // awaitedOnOtherOrder returns an unpaid or open payout for another purchase of an order's customer, or nil.
 // Somebody who takes over the conversation may be about to pay the same compensation.
-func awaitedOnOtherOrder(v *visit, order *types.Order) *types.Payout {
-	if v.panel != nil || !v.can("list-payouts") {
+func awaitedOnOtherOrder(v *Visit, order *types.Order) *types.Payout {
+	if v.Panel != nil || !v.Can("list-payouts") {
 		return nil
 	}
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: order.OrderNo}, client.Page{Limit: compensationsCounted})
+	page, err := v.Merchant.PayoutsPage(v.Context(), client.PayoutFilter{CustomerOf: order.OrderNo}, client.Page{Limit: compensationsCounted})
 	if err != nil { // paying does not depend on it
-		v.c.o.Log.WarnContext(v.Context(), "console: cannot list a customer's payouts", "error", err)
+		v.Console.Options.Log.WarnContext(v.Context(), "console: cannot list a customer's payouts", "error", err)
 	}
 	for _, p := range page.Payouts {
-		awaited := p.UnpaidSince != nil || slices.Contains(openStates(), p.Status)
+		awaited := p.UnpaidSince != nil || slices.Contains(OpenStates(), p.Status)
 		if awaited && p.OrderNo != order.OrderNo && !slices.Contains(order.Parts, p.OrderNo) {
 			return &p
 		}

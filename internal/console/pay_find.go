@@ -14,21 +14,21 @@ import (
 	"github.com/amends-ledger/amends/rails"
 )
 
-// payMatches is how many orders Pay lists; more digits narrow them down.
-const payMatches = 20
+// PayMatches is how many orders Pay lists; more digits narrow them down.
+const PayMatches = 20
 
 // find lists the orders that the box's text may mean. It returns the address of the only one, but
 // not for a link from another system: its order may just be missing, and is not the similar one.
-func (p *payView) find(v *visit) (only string, err error) {
+func (p *payView) find(v *Visit) (only string, err error) {
 	if p.InPanel {
-		all, err := v.panelOrders()
+		all, err := v.PanelOrders()
 		p.offer(v, all)
 		return "", err
 	}
-	if !v.can("search-orders") {
-		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
+	if !v.Can("search-orders") {
+		return "", v.WrongField("order", "pay.unknown", "order", p.OrderNo)
 	}
-	found, err := findOrders(v, v.merchant, p.OrderNo, payMatches)
+	found, err := FindOrders(v, v.Merchant, p.OrderNo, PayMatches)
 	if err != nil {
 		return "", err
 	}
@@ -44,7 +44,7 @@ func (p *payView) find(v *visit) (only string, err error) {
 		}
 		return "", nil
 	case len(found.Orders) == 0:
-		newest, _ := v.merchant.SearchOrders(v.Context(), "", client.Page{Limit: payMatches}) // only a hint
+		newest, _ := v.Merchant.SearchOrders(v.Context(), "", client.Page{Limit: PayMatches}) // only a hint
 		if shown, err := p.showOffer(v, newest.Orders); shown {
 			return "", err
 		}
@@ -52,9 +52,9 @@ func (p *payView) find(v *visit) (only string, err error) {
 		if p.Missing.Customer {
 			p.AsNumber = asWholeNumber(v, p.OrderNo)
 		}
-		return "", v.wrongField("order", "pay.unknown", "order", p.OrderNo)
+		return "", v.WrongField("order", "pay.unknown", "order", p.OrderNo)
 	case !p.Ambiguous && slices.ContainsFunc(found.Orders, func(o types.StoredOrder) bool { return o.OrderNo == p.OrderNo }):
-		return "", v.wrongField("order", "pay.not_at_shop", "order", p.OrderNo)
+		return "", v.WrongField("order", "pay.not_at_shop", "order", p.OrderNo)
 	case len(found.Orders) == 1 && !hasOthers && !found.Partial && !p.Ambiguous && v.FormValue("find") != "":
 		query := url.Values{"order": {found.Orders[0].OrderNo}, "entry": {p.Entry}}
 		if p.External != "" {
@@ -67,23 +67,23 @@ func (p *payView) find(v *visit) (only string, err error) {
 	return "", nil
 }
 
-func (p *payView) offer(v *visit, orders []types.StoredOrder) {
+func (p *payView) offer(v *Visit, orders []types.StoredOrder) {
 	for _, o := range orders {
-		p.Matches = append(p.Matches, newOrderRow(v, o))
+		p.Matches = append(p.Matches, NewOrderRow(v, o))
 	}
 }
 
 // order returns the order that the box's text is a number of, or errNoOrder.
-func (p *payView) order(v *visit) (types.Order, error) {
-	order, err := v.merchant.Order(v.Context(), p.OrderNo)
+func (p *payView) order(v *Visit) (types.Order, error) {
+	order, err := v.Merchant.Order(v.Context(), p.OrderNo)
 	// A link names a main number, but a person may have typed another order's part or parcel.
-	p.Ambiguous = fitsSeveralOrders(err) || len(order.AlsoFits) > 0 && v.FormValue("find") != ""
+	p.Ambiguous = FitsSeveralOrders(err) || len(order.AlsoFits) > 0 && v.FormValue("find") != ""
 	switch {
 	case client.IsNotFound(err) && p.InPanel:
-		return order, v.wrong("panel.unknown", "order", p.OrderNo)
+		return order, v.Wrong("panel.unknown", "order", p.OrderNo)
 	case client.IsNotFound(err) || p.Ambiguous:
 		return order, errNoOrder
-	case err == nil && (!p.InPanel || v.panelCovers(order.OrderNo)):
+	case err == nil && (!p.InPanel || v.PanelCovers(order.OrderNo)):
 		if len(domain.Each(order.OtherNumbers)) > 0 {
 			p.askedNo = p.OrderNo
 		}
@@ -92,14 +92,15 @@ func (p *payView) order(v *visit) (types.Order, error) {
 	return order, err
 }
 
-func fitsSeveralOrders(err error) bool {
+// FitsSeveralOrders reports whether the API has found an order number ambiguous.
+func FitsSeveralOrders(err error) bool {
 	p, ok := errors.AsType[*types.Problem](err)
 	return ok && p.Code == "ORDER_AMBIGUOUS"
 }
 
 // missingOrder says how current the orders are, and how to add one.
 type missingOrder struct {
-	Uploaded, Newest *moment
+	Uploaded, Newest *Moment
 	Add              string // address of the form
 	Message          string // for the owner, from somebody who cannot add orders
 	Customer         bool   // the text names a customer, so it is no new order
@@ -107,11 +108,11 @@ type missingOrder struct {
 	MayUpload        bool
 }
 
-func newMissingOrder(v *visit, text string, uploaded *time.Time, newest []types.StoredOrder) *missingOrder {
+func newMissingOrder(v *Visit, text string, uploaded *time.Time, newest []types.StoredOrder) *missingOrder {
 	no := cmp.Or(pasted.OrderNumber(text), text)
-	m := &missingOrder{Uploaded: v.at(uploaded), Customer: namesCustomer(v, text, newest), MayUpload: v.caller.Role != string(domain.RoleAgent)}
+	m := &missingOrder{Uploaded: v.At(uploaded), Customer: namesCustomer(v, text, newest), MayUpload: v.Caller.Role != string(domain.RoleAgent)}
 	if len(newest) > 0 {
-		m.Newest = v.at(newest[0].PlacedAt)
+		m.Newest = v.At(newest[0].PlacedAt)
 	}
 	if m.Customer {
 		m.Contact = pasted.AccountKind(no) == rails.KindAlipay
@@ -119,24 +120,24 @@ func newMissingOrder(v *visit, text string, uploaded *time.Time, newest []types.
 	}
 	m.Add = Root + "/edit/order?new=" + url.QueryEscape(no)
 	if !m.MayUpload {
-		m.Message = v.say("pay.missing.message", "order", no, "link", originOf(v.Request)+withMerchant(m.Add, v.merchant.ID()))
+		m.Message = v.Say("pay.missing.message", "order", no, "link", OriginOf(v.Request)+WithMerchant(m.Add, v.Merchant.ID()))
 	}
 	return m
 }
 
-func namesCustomer(v *visit, text string, newest []types.StoredOrder) bool {
+func namesCustomer(v *Visit, text string, newest []types.StoredOrder) bool {
 	if isWholeNumber(v) {
 		return !pasted.MayBeOrderNumber(text)
 	}
-	return pasted.NamesCustomer(text, orderMatches{Orders: newest}.numbers())
+	return pasted.NamesCustomer(text, OrderMatches{Orders: newest}.Numbers())
 }
 
 // isWholeNumber reports whether the person has overruled the guess that the text is a customer, or
 // the end of another number.
-func isWholeNumber(v *visit) bool { return v.FormValue("whole") != "" }
+func isWholeNumber(v *Visit) bool { return v.FormValue("whole") != "" }
 
 // asWholeNumber returns the address that overrules that guess; "" if the text can be no number.
-func asWholeNumber(v *visit, text string) string {
+func asWholeNumber(v *Visit, text string) string {
 	if !pasted.MayBeOrderNumber(text) {
 		return ""
 	}

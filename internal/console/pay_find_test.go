@@ -14,7 +14,7 @@ import (
 
 func TestOneBoxFindsOrders(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	order := func(no, customer, item string) types.OrderPut {
 		return types.OrderPut{OrderNo: no, OrderFacts: types.OrderFacts{Customer: customer, Item: item, Total: apitest.CNY("80.00")}}
 	}
@@ -22,50 +22,50 @@ func TestOneBoxFindsOrders(t *testing.T) {
 	if _, err := s.As(apitest.Platform).Merchant("m1").PutOrders(t.Context(), orders); err != nil {
 		t.Fatal(err)
 	}
-	b := s.as(apitest.Agent)
+	b := s.BrowserAs(apitest.Agent)
 	for _, text := range []string{"2312110042", "10042", "lily", "订单编号：２３１２ １１００４２。"} {
-		page := b.get(Root + "/pay?find=yes&order=" + url.QueryEscape(text))
-		if item := wordsAt(t, page, "item"); !strings.HasPrefix(item, "Mug") || strings.Contains(item, "13800138000") {
+		page := b.Get(Root + "/pay?find=yes&order=" + url.QueryEscape(text))
+		if item := WordsAt(t, page, "item"); !strings.HasPrefix(item, "Mug") || strings.Contains(item, "13800138000") {
 			t.Errorf("%s finds %q", text, item)
 		}
 	}
-	b.get(Root+"/pay?find=yes&order=0042").has(t, "Teapot", "/pay?order=2312110042", "/pay?order=2312220042")
-	if linked := b.get(Root + "/pay?order=10042"); strings.Contains(linked.html, `name="amount"`) || !strings.Contains(linked.html, `id="matches"`) {
-		t.Errorf("a link opens an order that it does not name: %s", linked.html)
+	b.Get(Root+"/pay?find=yes&order=0042").Has(t, "Teapot", "/pay?order=2312110042", "/pay?order=2312220042")
+	if linked := b.Get(Root + "/pay?order=10042"); strings.Contains(linked.HTML, `name="amount"`) || !strings.Contains(linked.HTML, `id="matches"`) {
+		t.Errorf("a link opens an order that it does not name: %s", linked.HTML)
 	}
-	b.post(Root+"/pay", "key", "k", "do", "ask", "order", "10042", "amount", "1", "reason", "shipping").has(t, english("pay.unknown", "order", "10042"))
+	b.Post(Root+"/pay", "key", "k", "do", "ask", "order", "10042", "amount", "1", "reason", "shipping").Has(t, English("pay.unknown", "order", "10042"))
 }
 
 func TestAccountIsChecked(t *testing.T) {
 	t.Parallel()
-	s := newSiteWith(t, func(o *api.Options) { o.PayeeKinds = func(string) []string { return []string{rails.KindBank} } }, nil)
+	s := NewSiteWith(t, func(o *api.Options) { o.PayeeKinds = func(string) []string { return []string{rails.KindBank} } }, nil)
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	b := s.as(apitest.Owner)
-	page := b.get(Root + "/pay?order=o1")
-	pay := func(number, holder string, more ...string) shown {
-		return b.pressOn(page, "ask", append(more, "amount", "8。5", "reason", "shipping", "payee", number, "payee_name", holder)...)
+	b := s.BrowserAs(apitest.Owner)
+	page := b.Get(Root + "/pay?order=o1")
+	pay := func(number, holder string, more ...string) Shown {
+		return b.PressOn(page, "ask", append(more, "amount", "8。5", "reason", "shipping", "payee", number, "payee_name", holder)...)
 	}
-	pay("alipay:13800138000, Wang", "").has(t, fragment("pay.payee.kind.other"))
-	pay("DE89 3704 0044 0532 0130 09", "Bea").has(t, english("account.iban"))
-	pay("4111 1111 1111 1111", "").has(t, `id="e-payee_name"`)
-	pay("4111 1111 1111 1112", "Bea").has(t, english("account.card"), `name="payee_checked" value="4111111111111112"`)
-	pay("4111 1111 1111 1113", "Bea", "payee_checked", "4111111111111112").has(t, english("account.card"))
-	if got := pay("4111 1111 1111 1112", "Bea", "payee_checked", "4111111111111112"); !strings.HasPrefix(got.at, Root+"/records/P") || !strings.Contains(got.html, "¥8.50") {
-		t.Errorf("a confirmed number: %d %s", got.status, got.html)
+	pay("alipay:13800138000, Wang", "").Has(t, Fragment("pay.payee.kind.other"))
+	pay("DE89 3704 0044 0532 0130 09", "Bea").Has(t, English("account.iban"))
+	pay("4111 1111 1111 1111", "").Has(t, `id="e-payee_name"`)
+	pay("4111 1111 1111 1112", "Bea").Has(t, English("account.card"), `name="payee_checked" value="4111111111111112"`)
+	pay("4111 1111 1111 1113", "Bea", "payee_checked", "4111111111111112").Has(t, English("account.card"))
+	if got := pay("4111 1111 1111 1112", "Bea", "payee_checked", "4111111111111112"); !strings.HasPrefix(got.At, Root+"/records/P") || !strings.Contains(got.HTML, "¥8.50") {
+		t.Errorf("a confirmed number: %d %s", got.Status, got.HTML)
 	}
 	request := types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "other", OrderNo: "o2", Payee: "bank:DE89370400440532013009, Bea"}
-	if _, err := s.As(apitest.Owner).Merchant("m1").RequestPayout(t.Context(), request); !rejectsField(err, "payee") {
+	if _, err := s.As(apitest.Owner).Merchant("m1").RequestPayout(t.Context(), request); !RejectsField(err, "payee") {
 		t.Errorf("the API answers a mistyped IBAN with %v", err)
 	}
 }
 
 func TestPaidPayoutHasAMessage(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.pay("o1", "12.30")
-	message := wordsAt(t, s.upToDate(apitest.Agent).get(Root+"/records/"+no), "message")
+	s := NewSite(t)
+	no := s.Pay("o1", "12.30")
+	message := WordsAt(t, s.UpToDate(apitest.Agent).Get(Root+"/records/"+no), "message")
 	for _, want := range []string{"¥12.30", "o1", no} {
 		if !strings.Contains(message, want) {
 			t.Errorf("%q lacks %s", message, want)
@@ -75,22 +75,22 @@ func TestPaidPayoutHasAMessage(t *testing.T) {
 
 func TestBatchTemplateAndReasons(t *testing.T) {
 	t.Parallel()
-	b := newSite(t).as(apitest.Owner)
-	for _, b.lang = range []string{"zh-Hans", "zh-Hant", "en"} {
-		page := b.post(Root+"/several", "do", "judge", "table", b.get(Root+"/several?template").html+"o1,1.00,shipping,,,,,\no2,1.00,mood,,,,,\n")
-		page.lacks(t, `value="ask"`)
-		wantRequested(t, b.pressOn(page, "judge", reasonPrefix+hashOf("mood"), "reason:mood=-"), "3")
-		b.pressOn(page, "judge", reasonPrefix+hashOf("mood"), "reason:mood=other").has(t, `value="ask"`)
+	b := NewSite(t).BrowserAs(apitest.Owner)
+	for _, b.Lang = range []string{"zh-Hans", "zh-Hant", "en"} {
+		page := b.Post(Root+"/several", "do", "judge", "table", b.Get(Root+"/several?template").HTML+"o1,1.00,shipping,,,,,\no2,1.00,mood,,,,,\n")
+		page.Lacks(t, `value="ask"`)
+		WantRequested(t, b.PressOn(page, "judge", "reason_"+HashOf("mood"), "reason:mood=-"), "3")
+		b.PressOn(page, "judge", "reason_"+HashOf("mood"), "reason:mood=other").Has(t, `value="ask"`)
 	}
 }
 
 func TestStoredOrderThatTheShopLacks(t *testing.T) {
 	t.Parallel()
-	s := newSiteWith(t, func(o *api.Options) {
+	s := NewSiteWith(t, func(o *api.Options) {
 		o.OrderSource = func(context.Context, string, string) (*types.OrderFacts, error) { return nil, nil }
 	}, nil)
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	s.as(apitest.Agent).get(Root+"/pay?order=o1").has(t, english("pay.not_at_shop", "order", "o1"))
+	s.BrowserAs(apitest.Agent).Get(Root+"/pay?order=o1").Has(t, English("pay.not_at_shop", "order", "o1"))
 }

@@ -15,7 +15,7 @@ import (
 func TestFullOrderAsksForLimitsAFixedNumberOfTimes(t *testing.T) {
 	t.Parallel()
 	var calls atomic.Int64
-	s := newSiteWith(t, nil, func(o *Options) {
+	s := NewSiteWith(t, nil, func(o *Options) {
 		next := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if strings.HasSuffix(r.URL.Path, "/limits") {
@@ -28,12 +28,12 @@ func TestFullOrderAsksForLimitsAFixedNumberOfTimes(t *testing.T) {
 		t.Fatal(err)
 	}
 	count := func(order string, payouts int) int64 {
-		s.publish(func(p *domain.Policy) { p.OrderCountMax, p.DuplicateMinutes = payouts, 0 })
+		s.Publish(func(p *domain.Policy) { p.OrderCountMax, p.DuplicateMinutes = payouts, 0 })
 		for i := range payouts {
-			s.pay(order, fmt.Sprintf("1.%02d", i))
+			s.Pay(order, fmt.Sprintf("1.%02d", i))
 		}
-		b, before := s.upToDate(apitest.Agent), calls.Load()
-		b.get(Root+"/pay?order="+order).has(t, english("pay.impossible"))
+		b, before := s.UpToDate(apitest.Agent), calls.Load()
+		b.Get(Root+"/pay?order="+order).Has(t, English("pay.impossible"))
 		return calls.Load() - before
 	}
 	if few, many := count("o1", 2), count("o2", 3); many != few { // a phone gets five codes an hour

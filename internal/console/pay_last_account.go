@@ -15,16 +15,16 @@ const accountsSearched = 10
 
 // offerLastAccount sets p.Choice if the order needs an account, and its customer has received a payout.
 // A dry run says whether that account may be used again.
-func (p *payView) offerLastAccount(v *visit) error {
-	if !p.Room.NeedsPayee || p.InPanel || !v.can("list-payouts") {
+func (p *payView) offerLastAccount(v *Visit) error {
+	if !p.Room.NeedsPayee || p.InPanel || !v.Can("list-payouts") {
 		return nil
 	}
-	chosen, isChosen := strings.CutPrefix(v.text("account"), samePrefix)
+	chosen, isChosen := strings.CutPrefix(v.Text("account"), samePrefix)
 	if p.Room.hasUnsettled && !isChosen { // the request may turn out to be a replacement, which asks for itself
 		return nil
 	}
 	for _, filter := range []client.PayoutFilter{{CustomerOf: p.OrderNo}, {OrderNo: p.OrderNo}} { // the newest may be a namesake's
-		recent, err := v.merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: accountsSearched})
+		recent, err := v.Merchant.PayoutsPage(v.Context(), filter, client.Page{Limit: accountsSearched})
 		if err != nil {
 			return err
 		}
@@ -42,16 +42,16 @@ func (p *payView) offerLastAccount(v *visit) error {
 	return nil
 }
 
-func (p *payView) offerAccountOf(v *visit, last *types.Payout) error {
+func (p *payView) offerAccountOf(v *Visit, last *types.Payout) error {
 	trial := p.newRequest(p.Customer)
 	trial.Money, trial.Reason, trial.PayeeOf = last.Money, last.Reason, last.PayoutNo
-	checked, err := v.merchant.CheckPayout(v.Context(), trial)
-	if statusOf(err) >= http.StatusInternalServerError {
+	checked, err := v.Merchant.CheckPayout(v.Context(), trial)
+	if StatusOf(err) >= http.StatusInternalServerError {
 		return err
 	}
 	judged := err == nil || client.IsRefusal(err) // any other error may have come before the account was looked at
 	if judged && !disputesAccount(&checked, err) {
-		p.Choice = &accountChoice{Previous: last.Payee, Reusable: true, Same: samePrefix + last.PayoutNo, Answer: v.text("account")}
+		p.Choice = &accountChoice{Previous: last.Payee, Reusable: true, Same: samePrefix + last.PayoutNo, Answer: v.Text("account")}
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func goodAccounts(newestFirst []types.Payout, chosen string) (good []*types.Payo
 	failed := map[string]bool{types.PayeeErased: true, "": true}
 	for _, p := range newestFirst { // a doubt about an account holds for its later payouts too
 		cameBack := p.Status == string(domain.Returned) || p.Recovered != nil // perhaps after they were paid
-		failed[p.Payee] = failed[p.Payee] || p.Misdirected || isDisputed(&p) || cameBack
+		failed[p.Payee] = failed[p.Payee] || p.Misdirected || IsDisputed(&p) || cameBack
 	}
 	for i := range newestFirst {
 		p := &newestFirst[i]
@@ -78,7 +78,8 @@ func goodAccounts(newestFirst []types.Payout, chosen string) (good []*types.Payo
 	return good
 }
 
-func isDisputed(p *types.Payout) bool {
+// IsDisputed reports whether an open case doubts the payout's arrival.
+func IsDisputed(p *types.Payout) bool {
 	return p.Promise != nil && slices.ContainsFunc(p.Promise.Payouts, func(member types.PromisePayout) bool {
 		return member.PayoutNo == p.PayoutNo && member.Result == string(domain.ResultDisputed)
 	})

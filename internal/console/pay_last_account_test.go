@@ -12,25 +12,26 @@ import (
 	"github.com/amends-ledger/amends/rails"
 )
 
-// newTypingShop pays to bank cards that its staff type.
-func newTypingShop(t *testing.T) *clearingSite {
-	s := newClearingSite(t, routeToSandbox, func(o *api.Options) {
+// NewTypingShop pays to bank cards that its staff type.
+func NewTypingShop(t *testing.T) *ClearingSite {
+	s := NewClearingSite(t, RouteToSandbox, func(o *api.Options) {
 		o.PayeeKinds = func(string) []string { return []string{rails.KindBank} }
 	})
-	s.wang.confirmed(s.wang.act(standardPolicy, "payee", "payee_source", "typed"))
+	s.Wang.Confirmed(s.Wang.Act(StandardPolicy, "payee", "payee_source", "typed"))
 	return s
 }
 
-// addOrderWithoutAccount adds an order of a shop whose staff type accounts.
-func (s *clearingSite) addOrderWithoutAccount(no, customer string) {
-	s.t.Helper()
-	s.addOrderIn("", no, customer)
+// AddOrderWithoutAccount adds an order of a shop whose staff type accounts.
+func (s *ClearingSite) AddOrderWithoutAccount(no, customer string) {
+	s.T.Helper()
+	s.AddOrderIn("", no, customer)
 }
 
-func (s *clearingSite) addOrderIn(namespace, no, customer string) {
-	s.t.Helper()
+// AddOrderIn stores an order whose customer is of a namespace.
+func (s *ClearingSite) AddOrderIn(namespace, no, customer string) {
+	s.T.Helper()
 	facts := types.OrderFacts{CustomerNamespace: namespace, State: "completed", Customer: customer, Total: apitest.CNY("300.00"), Item: "景德镇陶瓷茶杯 青花手绘主人杯 高档功夫茶具 单杯个人专用品茗杯 礼盒装送长辈 家用办公室"}
-	s.must(nil, s.platform().PutOrder(s.t.Context(), no, facts))
+	s.Must(nil, s.Platform().PutOrder(s.T.Context(), no, facts))
 }
 
 func TestLastGoodAccount(t *testing.T) {
@@ -67,34 +68,34 @@ func TestLastGoodAccount(t *testing.T) {
 
 func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	for no, customer := range map[string]string{"r1": "阳光", "other": "阳光"} {
-		s.addOrderWithoutAccount(no, customer)
+		s.AddOrderWithoutAccount(no, customer)
 	}
-	pay := func(order string, fields ...string) shown {
-		return s.amy.pressOn(s.amy.get(Root+"/pay?order="+order), "ask", fields...)
+	pay := func(order string, fields ...string) Shown {
+		return s.Amy.PressOn(s.Amy.Get(Root+"/pay?order="+order), "ask", fields...)
 	}
-	first := payoutAt(s.enterCode(s.amy, pay("r1", "reason", "shipping", "amount", "6", "payee", "卡号：6200 0000 0000 0013 林梅")))
-	s.awaitStatus(first, "PAID")
+	first := PayoutAt(s.EnterCode(s.Amy, pay("r1", "reason", "shipping", "amount", "6", "payee", "卡号：6200 0000 0000 0013 林梅")))
+	s.AwaitStatus(first, "PAID")
 	typed := pay("r1", "reason", "quality", "amount", "7", "account", otherAccount, "payee", "6200000000000013 林梅")
-	typed.has(t, `id="effect"`, "Bank 6200 0000 0000 0013, 林梅")
-	typed.lacks(t, "****0013")
+	typed.Has(t, `id="effect"`, "Bank 6200 0000 0000 0013, 林梅")
+	typed.Lacks(t, "****0013")
 
-	offered, ticked := answers(t, s.amy.get(Root+"/pay?order=r1"), "account")
+	offered, ticked := Answers(t, s.Amy.Get(Root+"/pay?order=r1"), "account")
 	if !slices.Equal(offered, []string{samePrefix + first, otherAccount}) || ticked != nil {
 		t.Fatalf("the accounts are %v, ticked %v", offered, ticked)
 	}
-	second := s.payout(payoutAt(s.amy.confirmed(pay("r1", "reason", "quality", "amount", "7", "account", offered[0]))))
-	if second.PayeeID != s.payout(first).PayeeID || second.PayeeOrigin != "added" {
+	second := s.Payout(PayoutAt(s.Amy.Confirmed(pay("r1", "reason", "quality", "amount", "7", "account", offered[0]))))
+	if second.PayeeID != s.Payout(first).PayeeID || second.PayeeOrigin != "added" {
 		t.Errorf("the payout went to %s, of the origin %s", second.Payee, second.PayeeOrigin)
 	}
 
-	s.amy.get(Root+"/pay?order=other").lacks(t, `name="account"`)
+	s.Amy.Get(Root+"/pay?order=other").Lacks(t, `name="account"`)
 	reuse := func(order, payout string) int {
 		q := types.PayoutRequest{OrderNo: order, Money: apitest.CNY("8.00"), Reason: "other", PayeeOf: payout}
-		_, err := s.owner().CheckPayout(t.Context(), q)
-		if rejectsField(err, "payee_of") {
-			return statusOf(err)
+		_, err := s.Owner().CheckPayout(t.Context(), q)
+		if RejectsField(err, "payee_of") {
+			return StatusOf(err)
 		}
 		return http.StatusOK // whatever the limits say
 	}
@@ -106,27 +107,27 @@ func TestReturningCustomerIsPaidAtTheLastAccount(t *testing.T) {
 	}
 	expect("a colleague", reuse("r1", first), http.StatusOK)
 	expect("another order under the same nickname", reuse("other", first), http.StatusBadRequest)
-	s.wang.act(payoutAddress(first), "dispute", "kind", "wrong_payee", "why", "not her card")
+	s.Wang.Act(PayoutAddress(first), "dispute", "kind", "wrong_payee", "why", "not her card")
 	expect("a disputed account", reuse("r1", first), http.StatusBadRequest)
-	s.awaitStatus(second.PayoutNo, "PAID")
-	s.giveBack(second.PayoutNo)
+	s.AwaitStatus(second.PayoutNo, "PAID")
+	s.GiveBack(second.PayoutNo)
 	expect("a returned payout", reuse("r1", second.PayoutNo), http.StatusBadRequest)
 }
 
 func TestAccountCarriesOverOnlyForAUniqueCustomer(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.addOrderIn("taobao", "first", "lily")
-	asked := s.amy.pressOn(s.amy.get(Root+"/pay?order=first"), "ask", "reason", "shipping", "amount", "6", "payee", "6200000000000013 林梅")
-	first := payoutAt(s.enterCode(s.amy, asked))
-	s.awaitStatus(first, "PAID")
+	s := NewTypingShop(t)
+	s.AddOrderIn("taobao", "first", "lily")
+	asked := s.Amy.PressOn(s.Amy.Get(Root+"/pay?order=first"), "ask", "reason", "shipping", "amount", "6", "payee", "6200000000000013 林梅")
+	first := PayoutAt(s.EnterCode(s.Amy, asked))
+	s.AwaitStatus(first, "PAID")
 	expect := func(namespace, customer string, want bool) {
 		t.Helper()
-		s.addOrderIn(namespace, "next", customer)
-		offered := strings.Contains(s.amy.get(Root+"/pay?order=next").html, samePrefix+first)
+		s.AddOrderIn(namespace, "next", customer)
+		offered := strings.Contains(s.Amy.Get(Root+"/pay?order=next").HTML, samePrefix+first)
 		q := types.PayoutRequest{OrderNo: "next", Customer: "lily", Money: apitest.CNY("8.00"), Reason: "quality", PayeeOf: first}
-		_, err := s.owner().CheckPayout(t.Context(), q)
-		if offered != want || rejectsField(err, "payee_of") == want {
+		_, err := s.Owner().CheckPayout(t.Context(), q)
+		if offered != want || RejectsField(err, "payee_of") == want {
 			t.Errorf("%s in %q: offered %t, want %t; the request got %v", customer, namespace, offered, want, err)
 		}
 	}
@@ -135,56 +136,56 @@ func TestAccountCarriesOverOnlyForAUniqueCustomer(t *testing.T) {
 	expect("", "lily", false)
 	expect("jd", "lily", false)
 	expect("taobao", "lily", true)
-	s.addOrderIn("", "first", "lily")
+	s.AddOrderIn("", "first", "lily")
 	expect("taobao", "lily", false)
 
-	s.addOrderIn("taobao", "first", "lily")
-	s.wang.confirmed(s.wang.act(payoutAddress(first), "paid_back", "paid_back", "6", "repaid_by", "staff"))
+	s.AddOrderIn("taobao", "first", "lily")
+	s.Wang.Confirmed(s.Wang.Act(PayoutAddress(first), "paid_back", "paid_back", "6", "repaid_by", "staff"))
 	expect("taobao", "lily", false)
-	s.wang.get(todoAddress).has(t, english("todo.review.paid_back"))
+	s.Wang.Get(TodoAddress).Has(t, English("todo.review.paid_back"))
 }
 
-// sendToCard requests a payout to a typed card, on a new order.
-func (s *clearingSite) sendToCard(namespace, order, amount, card, status string) string {
-	s.t.Helper()
-	s.addOrderIn(namespace, order, "lily")
-	return s.send(types.PayoutRequest{OrderNo: order, Money: apitest.CNY(amount), Reason: "quality", Payee: "bank:" + card + ", 林梅"}, status)
+// SendToCard requests a payout to a typed card, on a new order.
+func (s *ClearingSite) SendToCard(namespace, order, amount, card, status string) string {
+	s.T.Helper()
+	s.AddOrderIn(namespace, order, "lily")
+	return s.Send(types.PayoutRequest{OrderNo: order, Money: apitest.CNY(amount), Reason: "quality", Payee: "bank:" + card + ", 林梅"}, status)
 }
 
 func TestNamesakeDoesNotEndTheOffer(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	own := s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
-	namesakes := s.sendToCard("", "by-hand", "7.00", "6200000000000021", "PAID")
-	s.addOrderIn("taobao", "next", "lily")
-	form := s.amy.get(Root + "/pay?order=next")
-	form.has(t, samePrefix+own)
-	form.lacks(t, samePrefix+namesakes)
+	s := NewTypingShop(t)
+	own := s.SendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
+	namesakes := s.SendToCard("", "by-hand", "7.00", "6200000000000021", "PAID")
+	s.AddOrderIn("taobao", "next", "lily")
+	form := s.Amy.Get(Root + "/pay?order=next")
+	form.Has(t, samePrefix+own)
+	form.Lacks(t, samePrefix+namesakes)
 }
 
 func TestPayAgainDoesNotOfferAStrangersAccount(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	paid := s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
-	waiting := s.sendToCard("taobao", "next", "70.00", "6200000000000013", "AWAITING_APPROVAL")
-	opened := s.wang.act(payoutAddress(paid), "dispute", "kind", "wrong_payee", "why", "not her card")
-	s.wang.pressOn(opened, "uphold", "reason", "a stranger's card")
-	form := s.amy.payAgain(waiting)
-	form.has(t, `name="payee"`)
-	form.lacks(t, `value="`+samePrefix+waiting)
+	s := NewTypingShop(t)
+	paid := s.SendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
+	waiting := s.SendToCard("taobao", "next", "70.00", "6200000000000013", "AWAITING_APPROVAL")
+	opened := s.Wang.Act(PayoutAddress(paid), "dispute", "kind", "wrong_payee", "why", "not her card")
+	s.Wang.PressOn(opened, "uphold", "reason", "a stranger's card")
+	form := s.Amy.PayAgain(waiting)
+	form.Has(t, `name="payee"`)
+	form.Lacks(t, `value="`+samePrefix+waiting)
 }
 
 func TestPayNoticesAnotherCustomersAccount(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.sendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
-	check := func(b *browser, customer, card string) shown {
-		s.addOrderIn("taobao", "next", customer)
-		return b.act(Root+"/pay", "check", "order", "next", "amount", "5", "reason", "shipping", "payee", card+" 林梅").hasStatus(t, http.StatusOK)
+	s := NewTypingShop(t)
+	s.SendToCard("taobao", "first", "6.00", "6200000000000013", "PAID")
+	check := func(b *Browser, customer, card string) Shown {
+		s.AddOrderIn("taobao", "next", customer)
+		return b.Act(Root+"/pay", "check", "order", "next", "amount", "5", "reason", "shipping", "payee", card+" 林梅").HasStatus(t, http.StatusOK)
 	}
-	for _, b := range []*browser{s.amy, s.wang} {
-		check(b, "noah", "6200000000000013").has(t, english("todo.same_account", "n", 1))
-		check(b, "noah", "6200000000000021").lacks(t, `id="same-account"`)
-		check(b, "lily", "6200000000000013").lacks(t, `id="same-account"`)
+	for _, b := range []*Browser{s.Amy, s.Wang} {
+		check(b, "noah", "6200000000000013").Has(t, English("todo.same_account", "n", 1))
+		check(b, "noah", "6200000000000021").Lacks(t, `id="same-account"`)
+		check(b, "lily", "6200000000000013").Lacks(t, `id="same-account"`)
 	}
 }

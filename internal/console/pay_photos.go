@@ -20,7 +20,7 @@ const photoField, keptPhotoField = "photo", "kept_photo"
 // maxPhotoBytes limits the photos of one request together, so that their text fits into maxForm.
 const maxPhotoBytes = domain.MaxAttachmentBytes
 
-var photoTypes = []string{"image/jpeg", "image/png", "image/gif", "image/webp"}
+var PhotoTypes = []string{"image/jpeg", "image/png", "image/gif", "image/webp"} // The media types that a page can show.
 
 // photosView is the part of the Pay form that takes photos.
 type photosView struct {
@@ -37,15 +37,15 @@ type photo struct {
 // Value is the photo as a field of the form.
 func (p photo) Value() string { return base64.RawURLEncoding.EncodeToString(p.content) + " " + p.Name }
 
-func newPhotosView(v *visit) *photosView {
-	if !v.can("attach-file") {
+func newPhotosView(v *Visit) *photosView {
+	if !v.Can("attach-file") {
 		return nil
 	}
-	return &photosView{MaxBytes: maxPhotoBytes, Limits: v.say("pay.photos.limits", "size", megabytes(maxPhotoBytes))}
+	return &photosView{MaxBytes: maxPhotoBytes, Limits: v.Say("pay.photos.limits", "size", Megabytes(maxPhotoBytes))}
 }
 
 // read takes the photos from the submitted form, and keeps those that can be attached.
-func (p *photosView) read(v *visit) error {
+func (p *photosView) read(v *Visit) error {
 	var sent []photo
 	for _, value := range v.PostForm[keptPhotoField] {
 		text, name, _ := strings.Cut(value, " ")
@@ -66,8 +66,8 @@ func (p *photosView) read(v *visit) error {
 	v.PostForm.Del(keptPhotoField)
 	for _, one := range sent {
 		tooMuch := size+len(one.content) > maxPhotoBytes || len(p.Kept) == domain.MaxAttachments
-		if tooMuch || !slices.Contains(photoTypes, http.DetectContentType(one.content)) {
-			rejected = v.wrongField(photoField, "pay.photos.wrong", "file", one.Name, "size", megabytes(maxPhotoBytes))
+		if tooMuch || !slices.Contains(PhotoTypes, http.DetectContentType(one.content)) {
+			rejected = v.WrongField(photoField, "pay.photos.wrong", "file", one.Name, "size", Megabytes(maxPhotoBytes))
 			continue
 		}
 		size += len(one.content)
@@ -87,12 +87,12 @@ func readFile(header *multipart.FileHeader) ([]byte, error) {
 }
 
 // attach reports whether the payout got all photos. The payout stands either way.
-func (p *photosView) attach(v *visit, payoutNo string) bool {
+func (p *photosView) attach(v *Visit, payoutNo string) bool {
 	all := true
 	for i, one := range p.Kept {
 		upload := types.AttachmentUpload{Name: one.Name, Content: one.content}
-		if _, err := v.merchant.Attach(v.Context(), payoutNo, upload, v.key("photo-"+strconv.Itoa(i))); err != nil {
-			v.c.o.Log.WarnContext(v.Context(), "console: cannot attach a photo", "payout", payoutNo, "error", err)
+		if _, err := v.Merchant.Attach(v.Context(), payoutNo, upload, v.Key("photo-"+strconv.Itoa(i))); err != nil {
+			v.Console.Options.Log.WarnContext(v.Context(), "console: cannot attach a photo", "payout", payoutNo, "error", err)
 			all = false
 		}
 	}

@@ -23,15 +23,15 @@ const chooseTwoPhotos = `(async () => {
 })()`
 
 func TestPhonePhotosFit(t *testing.T) {
-	b := newChrome(t, newSite(t)).tab(look{phone, "en", false, true})
-	b.logIn(apitest.Agent)
-	b.open(Root + "/pay?order=o1&amount=150&reason=quality")
+	b := NewChrome(t, NewSite(t)).Tab(Look{Width: Phone, Lang: "en", Dark: false, Script: true})
+	b.LogIn(apitest.Agent)
+	b.Open(Root + "/pay?order=o1&amount=150&reason=quality")
 	size, err := chromedp.Run(b, chromedp.Evaluate[int](chooseTwoPhotos, chromedp.EvalAwaitPromise))
 	if err != nil || size > maxPhotoBytes {
 		t.Fatalf("the photos have %d bytes: %v", size, err)
 	}
-	b.has(`#judged .judged`)
-	b.press(`button[value=ask]`)
-	b.sees("1000.jpg")
-	b.sees("2000.jpg")
+	b.Has(`#judged .judged`)
+	b.Press(`button[value=ask]`)
+	b.Sees("1000.jpg")
+	b.Sees("2000.jpg")
 }

@@ -14,69 +14,71 @@ import (
 )
 
 // An answer is a payout's number if that did not arrive, or else begins with one of these.
-const mistakePrefix, additionalPrefix = "mistake ", "additional "
+const MistakePrefix, AdditionalPrefix = "mistake ", "additional "
 
-// earlierPayout is a payout that Pay asks about.
-type earlierPayout struct {
-	recordRow
+// EarlierPayout is a payout that Pay asks about.
+type EarlierPayout struct {
+	RecordRow
 	Facts   string // who paid how much, when and why
 	Closing string // who closed it, and why
 	Missing string // of its rest, if that is known
 
-	answers []types.EarlierAnswer // none for a payout that the API did not ask about
+	Answers []types.EarlierAnswer // none for a payout that the API did not ask about
 }
 
-func newEarlierPayout(v *visit, p types.Payout) earlierPayout {
-	e := earlierPayout{recordRow: recordRows(v, []types.Payout{p})[0]}
+// NewEarlierPayout describes a payout that a question is about.
+func NewEarlierPayout(v *Visit, p types.Payout) EarlierPayout {
+	e := EarlierPayout{RecordRow: RecordRows(v, []types.Payout{p})[0]}
 	key := "pay.question.requested"
 	if e.IsPaid() {
 		key = "pay.question.paid"
 	}
-	money, _ := showMoney(p.Money) // the API wrote it
-	e.Facts = v.say(key, "who", e.By, "money", money, "time", cmp.Or(e.Asked, &moment{}).Text, "reason", explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel))
+	money, _ := ShowMoney(p.Money) // the API wrote it
+	e.Facts = v.Say(key, "who", e.By, "money", money, "time", cmp.Or(e.Asked, &Moment{}).Text, "reason", explain.ReasonLabel(v.Lang, p.Reason, p.ReasonLabel))
 	if c := p.Closed; c != nil {
-		e.Closing = v.say("unpaid.closed", "who", who(v, c.By), "why", c.Why)
+		e.Closing = v.Say("unpaid.closed", "who", Who(v, c.By), "why", c.Why)
 	}
-	if v.panel != nil && !v.inPanel(&p) {
+	if v.Panel != nil && !v.InPanel(&p) {
 		e.Href = ""
 	}
 	return e
 }
 
 // Offers reports whether an answer fits the payout.
-func (e earlierPayout) Offers(kind payout.AnswerKind) bool { return offers(e.answers, kind) }
+func (e EarlierPayout) Offers(kind payout.AnswerKind) bool { return Offers(e.Answers, kind) }
 
-func offers(answers []types.EarlierAnswer, kind payout.AnswerKind) bool {
+// Offers reports whether the API has listed an answer.
+func Offers(answers []types.EarlierAnswer, kind payout.AnswerKind) bool {
 	return slices.ContainsFunc(answers, func(a types.EarlierAnswer) bool { return a.Answer == string(kind) })
 }
 
 // AwaitsSending reports whether the payout can still be cancelled.
-func (e earlierPayout) AwaitsSending() bool {
+func (e EarlierPayout) AwaitsSending() bool {
 	waiting := []domain.PayoutState{domain.Requested, domain.AwaitingSMS, domain.AwaitingApproval, domain.Authorized}
 	return slices.Contains(waiting, domain.PayoutState(e.Status))
 }
 
 // IsPaid reports whether the customer has the money, as far as anything is proved.
-func (e earlierPayout) IsPaid() bool { return e.Status == string(domain.Paid) && !e.NotKept }
+func (e EarlierPayout) IsPaid() bool { return e.Status == string(domain.Paid) && !e.NotKept }
 
 // IsDisputed reports whether an open case doubts the payout's arrival.
-func (e earlierPayout) IsDisputed() bool { return isDisputed(&e.Payout) }
+func (e EarlierPayout) IsDisputed() bool { return IsDisputed(&e.Payout) }
 
 // Mistake is the answer that cancels the payout.
-func (e earlierPayout) Mistake() string { return mistakePrefix + e.PayoutNo }
+func (e EarlierPayout) Mistake() string { return MistakePrefix + e.PayoutNo }
 
 // because is what a request has to say to replace the payout.
-func because(e earlierPayout) domain.Because {
+func because(e EarlierPayout) domain.Because {
 	switch {
 	case e.Offers(payout.Report): // the limits then show why
 		return domain.BecauseNotReceived
-	case len(e.answers) > 0:
-		return domain.Because(e.answers[0].Because)
+	case len(e.Answers) > 0:
+		return domain.Because(e.Answers[0].Because)
 	}
 	return ""
 }
 
-func numbersOf(all []earlierPayout) (numbers []string) {
+func numbersOf(all []EarlierPayout) (numbers []string) {
 	for _, e := range all {
 		numbers = append(numbers, e.PayoutNo)
 	}
@@ -85,7 +87,7 @@ func numbersOf(all []earlierPayout) (numbers []string) {
 
 // Additional is the answer that replaces none of the earlier payouts.
 func (r *relation) Additional() string {
-	return additionalPrefix + strings.Join(numbersOf(r.Earlier), " ")
+	return AdditionalPrefix + strings.Join(numbersOf(r.Earlier), " ")
 }
 
 // OnTop is the answer about the suspects.
@@ -102,7 +104,7 @@ func (r *relation) asksAbout(no string) bool {
 }
 
 // askAboutEarlier shows the payouts that the API lists for the form's reason and amount. It needs p.Room.
-func (p *payView) askAboutEarlier(v *visit) error {
+func (p *payView) askAboutEarlier(v *Visit) error {
 	if p.From != "" {
 		return nil
 	}
@@ -113,21 +115,21 @@ func (p *payView) askAboutEarlier(v *visit) error {
 		return nil
 	}
 	listed := p.asksAbout(p.answered.PayoutNo)
-	mayCorrect := v.isCaller(p.answered.RequestedBy) || p.Because != domain.BecauseMistake
-	if foreign := p.InPanel && !v.inPanel(p.answered); foreign && !(listed && mayCorrect) {
-		return outsidePanel()
+	mayCorrect := v.IsCaller(p.answered.RequestedBy) || p.Because != domain.BecauseMistake
+	if foreign := p.InPanel && !v.InPanel(p.answered); foreign && !(listed && mayCorrect) {
+		return OutsidePanel()
 	}
 	if !listed { // it has changed since, or the form has. The ledger judges the answer
-		p.Earlier = append(p.Earlier, newEarlierPayout(v, *p.answered))
+		p.Earlier = append(p.Earlier, NewEarlierPayout(v, *p.answered))
 	}
 	return nil
 }
 
-func (p *payView) listEarlier(v *visit) error {
-	if !p.Room.hasEarlier && isZero(p.Order.PaidOut) { // the ordinary payout needs no further call
+func (p *payView) listEarlier(v *Visit) error {
+	if !p.Room.hasEarlier && IsZero(p.Order.PaidOut) { // the ordinary payout needs no further call
 		return nil
 	}
-	amount, _ := money(v, p.Amount) // the request reports a malformed one
+	amount, _ := Money(v, p.Amount) // the request reports a malformed one
 	options := []client.Option{client.ForAmount(amount.Amount)}
 	if p.offersReason() {
 		options = append(options, client.ForReason(p.Reason))
@@ -137,24 +139,24 @@ func (p *payView) listEarlier(v *visit) error {
 		return err
 	}
 	for _, listed := range limits.EarlierPayouts {
-		onlyRest := offers(listed.Answers, payout.Unrelated)
+		onlyRest := Offers(listed.Answers, payout.Unrelated)
 		if onlyRest && p.Replaced != nil {
 			continue
 		}
-		record, err := v.merchant.Payout(v.Context(), listed.PayoutNo)
-		if onlyRest && isPreparing(err) { // paying does not depend on it, and the debt stays in To do
+		record, err := v.Merchant.Payout(v.Context(), listed.PayoutNo)
+		if onlyRest && IsPreparing(err) { // paying does not depend on it, and the debt stays in To do
 			continue
 		}
 		if err != nil {
 			return err
 		}
-		e := newEarlierPayout(v, record)
-		e.answers = listed.Answers
-		if p.InPanel && !v.isCaller(record.RequestedBy) { // the panel corrects only its user's requests
-			e.answers = slices.DeleteFunc(e.answers, func(a types.EarlierAnswer) bool { return a.Answer == string(payout.Mistake) })
+		e := NewEarlierPayout(v, record)
+		e.Answers = listed.Answers
+		if p.InPanel && !v.IsCaller(record.RequestedBy) { // the panel corrects only its user's requests
+			e.Answers = slices.DeleteFunc(e.Answers, func(a types.EarlierAnswer) bool { return a.Answer == string(payout.Mistake) })
 		}
 		if listed.Missing != nil {
-			e.Missing, _ = showMoney(listed.Missing) // the API wrote it
+			e.Missing, _ = ShowMoney(listed.Missing) // the API wrote it
 		}
 		if onlyRest {
 			p.Underpaid = &e
@@ -165,30 +167,30 @@ func (p *payView) listEarlier(v *visit) error {
 	return nil
 }
 
-func (p *payView) addSuspect(v *visit, no string) {
+func (p *payView) addSuspect(v *Visit, no string) {
 	if no != "" && !p.asksAbout(no) {
 		p.Suspects = append(p.Suspects, p.describe(v, no))
 	}
 }
 
 // describe gives only the number of a payout that the user cannot read.
-func (p *payView) describe(v *visit, no string) earlierPayout {
-	suspect := earlierPayout{Facts: no}
+func (p *payView) describe(v *Visit, no string) EarlierPayout {
+	suspect := EarlierPayout{Facts: no}
 	suspect.PayoutNo = no
-	if i := slices.IndexFunc(p.Records, func(r elsewhereRow) bool { return r.Number == no }); i >= 0 {
+	if i := slices.IndexFunc(p.Records, func(r ElsewhereRow) bool { return r.Number == no }); i >= 0 {
 		suspect.Facts = p.Records[i].Facts
 	}
-	found, err := v.merchant.Payout(v.Context(), no)
-	if err == nil && (!p.InPanel || v.panelCovers(found.OrderNo)) {
-		suspect = newEarlierPayout(v, found)
+	found, err := v.Merchant.Payout(v.Context(), no)
+	if err == nil && (!p.InPanel || v.PanelCovers(found.OrderNo)) {
+		suspect = NewEarlierPayout(v, found)
 	}
 	return suspect
 }
 
 // complete adds the answers to a request, or reports that one is missing.
-func (r *relation) complete(v *visit, q *types.PayoutRequest) error {
+func (r *relation) complete(v *Visit, q *types.PayoutRequest) error {
 	var additional []string
-	if shown, ok := strings.CutPrefix(r.Answer, additionalPrefix); ok {
+	if shown, ok := strings.CutPrefix(r.Answer, AdditionalPrefix); ok {
 		additional = strings.Fields(shown)
 	}
 	own := payoutOfForm(v)
@@ -198,35 +200,35 @@ func (r *relation) complete(v *visit, q *types.PayoutRequest) error {
 		q.Replaces, q.Because = r.Replaced.PayoutNo, string(r.Because)
 	case !slices.ContainsFunc(numbersOf(r.Earlier), unanswered):
 	case additional != nil:
-		return v.wrongField("unpaid", "pay.unpaid.changed")
+		return v.WrongField("unpaid", "pay.unpaid.changed")
 	default:
-		return v.wrongField("unpaid", "pay.unpaid.missing")
+		return v.WrongField("unpaid", "pay.unpaid.missing")
 	}
-	if r.Lowers() && !lessThan(q.Money, r.Replaced.Money, domain.Currency(q.Money.Currency)) {
-		return v.wrongField("amount", "pay.less.wrong")
+	if r.Lowers() && !LessThan(q.Money, r.Replaced.Money, domain.Currency(q.Money.Currency)) {
+		return v.WrongField("amount", "pay.less.wrong")
 	}
 	for _, no := range r.confirmed {
-		additional = withThe(no, additional...)
+		additional = WithThe(no, additional...)
 	}
 	q.AdditionalTo = domain.Several(additional)
 	return nil
 }
 
 // payoutOfForm is the number that this very form gets. If it is sent again, the ledger repeats its response.
-func payoutOfForm(v *visit) string {
-	id, _ := commandid.Of(nil, domain.MerchantStream(v.merchant.ID()), v.PostFormValue("key"))
+func payoutOfForm(v *Visit) string {
+	id, _ := commandid.Of(nil, domain.MerchantStream(v.Merchant.ID()), v.PostFormValue("key"))
 	return domain.PayoutNo(id)
 }
 
 // askAbout adds the questions that a refusal raises.
-func (p *payView) askAbout(v *visit, err error) {
-	for _, f := range failuresOf(err, domain.RuleDuplicateSuspected) {
+func (p *payView) askAbout(v *Visit, err error) {
+	for _, f := range FailuresOf(err, domain.RuleDuplicateSuspected) {
 		if p.answered != nil && p.answered.PayoutNo != f.Earlier { // the first question's one answer is taken
-			p.Earlier = slices.DeleteFunc(p.Earlier, func(e earlierPayout) bool { return e.PayoutNo == f.Earlier })
+			p.Earlier = slices.DeleteFunc(p.Earlier, func(e EarlierPayout) bool { return e.PayoutNo == f.Earlier })
 		}
 		p.addSuspect(v, f.Earlier)
 	}
-	if p.Replaced != nil && p.Choice == nil && failuresOf(err, domain.RuleReplacementAccount) != nil {
+	if p.Replaced != nil && p.Choice == nil && FailuresOf(err, domain.RuleReplacementAccount) != nil {
 		p.Choice = p.newAccountChoice()
 	}
 }

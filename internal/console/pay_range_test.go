@@ -23,7 +23,8 @@ type sandboxRails struct{ payout.Rails }
 func (sandboxRails) InSandbox() bool      { return true }
 func (sandboxRails) SandboxBarred() error { return nil }
 
-func routeToSandbox(o *api.Options) {
+// RouteToSandbox lets the API check accounts against the sandbox rail.
+func RouteToSandbox(o *api.Options) {
 	o.PayoutRouter = &payout.Router{
 		Ledger: o.Ledger, RailsOf: func(string) payout.Rails { return sandboxRails{} },
 		ReadAccount: func(ctx context.Context, pseudonym string) (account rails.Account, wrong, err error) {
@@ -35,9 +36,9 @@ func routeToSandbox(o *api.Options) {
 }
 
 // newRoutedSite is newSite with the steps that a node adds to a request.
-func newRoutedSite(t *testing.T) *formSite {
-	s := &formSite{site: newSiteWith(t, routeToSandbox, nil)}
-	s.must(nil, s.Shop(t.Context()))
+func newRoutedSite(t *testing.T) *FormSite {
+	s := &FormSite{Site: NewSiteWith(t, RouteToSandbox, nil)}
+	s.Must(nil, s.Shop(t.Context()))
 	return s
 }
 
@@ -49,7 +50,7 @@ var reasonsTried = []string{domain.ReasonShipping, domain.ReasonQuality, domain.
 
 // rangeWorld is a shop with a random policy, quota and history.
 type rangeWorld struct {
-	*formSite
+	*FormSite
 	random   *rand.Rand
 	accounts int            // that were invented
 	seen     map[string]int // kinds of case that were checked
@@ -68,7 +69,7 @@ func (w *rangeWorld) newAccount() string {
 }
 
 func (w *rangeWorld) changeRules() {
-	w.publish(func(p *domain.Policy) {
+	w.Publish(func(p *domain.Policy) {
 		p.AmountMax, p.CustomerDailyAmount, p.PlatformApprovalAbove = w.limit(200), w.limit(300), w.limit(150)
 		p.OrderCountMax, p.NameUnsettled = oneOf(w, 2, 3, 9), oneOf(w, true, false)
 		p.PayeeSource, p.PayeeReviewMax = domain.PayeeSourceTyped, w.limit(60)
@@ -80,9 +81,9 @@ func (w *rangeWorld) changeRules() {
 	})
 	quota := types.QuotaPatch{DailyAmount: new(apitest.CNY("2000.00")), Without: []string{"per_payout", "daily_count"}}
 	if limit := w.limit(100); limit != nil {
-		quota.PerPayout = new(minor(limit.Minor, "CNY"))
+		quota.PerPayout = new(Minor(limit.Minor, "CNY"))
 	}
-	_, _ = w.owner().ChangeQuota(w.t.Context(), "amy", quota) // if the policy refuses it, the last one stays
+	_, _ = w.Owner().ChangeQuota(w.T.Context(), "amy", quota) // if the policy refuses it, the last one stays
 }
 
 // request fills in the Pay form as an agent would, apart from its amount.
@@ -104,9 +105,9 @@ func (w *rangeWorld) request(view *payView, account string) types.PayoutRequest 
 
 // decide is a dry run in which the agent ticks each suspected duplicate that a refusal asks about.
 func (w *rangeWorld) decide(q *types.PayoutRequest, fen int64) (outcome string, found *types.AmountRange) {
-	q.Money = minor(fen, "CNY")
-	answer, err := w.As(apitest.Agent).Merchant("m1").CheckPayout(w.t.Context(), *q, client.WithRange())
-	for _, f := range failuresOf(err, domain.RuleDuplicateSuspected) {
+	q.Money = Minor(fen, "CNY")
+	answer, err := w.As(apitest.Agent).Merchant("m1").CheckPayout(w.T.Context(), *q, client.WithRange())
+	for _, f := range FailuresOf(err, domain.RuleDuplicateSuspected) {
 		if named := domain.Each(q.AdditionalTo); f.LiftedBy == domain.LiftedByRequester && !slices.Contains(named, f.Earlier) {
 			q.AdditionalTo = new(append(slices.Clip(named), f.Earlier))
 			return w.decide(q, fen)
@@ -115,7 +116,7 @@ func (w *rangeWorld) decide(q *types.PayoutRequest, fen int64) (outcome string, 
 	if client.IsRefusal(err) {
 		return isRefused, nil
 	}
-	w.must(nil, err)
+	w.Must(nil, err)
 	waitsAfterCode := answer.Clearance != nil && answer.Clearance.AfterCode != ""
 	if answer.Status == string(domain.AwaitingApproval) || waitsAfterCode {
 		return needsApproval, answer.Range
@@ -125,23 +126,23 @@ func (w *rangeWorld) decide(q *types.PayoutRequest, fen int64) (outcome string, 
 
 // checkFigures requests each figure of a room, and one fen more.
 func (w *rangeWorld) checkFigures(q types.PayoutRequest, r *room) {
-	w.t.Helper()
-	most := minorOf(types.Sum(*r.Most))
+	w.T.Helper()
+	most := MinorOf(types.Sum(*r.Most))
 	want := map[int64]string{most: needsNone, most + 1: isRefused}
 	switch {
 	case r.Freely == nil:
 		w.seen["no approval"]++
-	case minorOf(types.Sum(*r.Freely)) == 0:
+	case MinorOf(types.Sum(*r.Freely)) == 0:
 		w.seen["only with approval"]++
-		want[most], want[minorOf(types.Sum(*r.Least))] = needsApproval, needsApproval
+		want[most], want[MinorOf(types.Sum(*r.Least))] = needsApproval, needsApproval
 	default:
 		w.seen["both figures"]++
-		free := minorOf(types.Sum(*r.Freely))
+		free := MinorOf(types.Sum(*r.Freely))
 		want[free], want[free+1], want[most] = needsNone, needsApproval, needsApproval
 	}
 	for fen, outcome := range want {
 		if got, _ := w.decide(new(q), fen); got != outcome {
-			w.t.Errorf("%+v: Pay shows %v without approval and %v with, but %d fen get %q", q, r.Freely, r.Most, fen, got)
+			w.T.Errorf("%+v: Pay shows %v without approval and %v with, but %d fen get %q", q, r.Freely, r.Most, fen, got)
 		}
 	}
 }
@@ -169,11 +170,11 @@ func (w *rangeWorld) anyAccepted(view *payView, q types.PayoutRequest) bool {
 // step opens Pay, checks its figures, and requests a payout within them. It returns that payout's number, or "".
 func (w *rangeWorld) step(orderNo, from string) string {
 	query := url.Values{"order": {orderNo}, "from": {from}, "reason": {oneOf(w, reasonsTried...)}}
-	view := payViewOf(w.formSite.site, query)
+	view := payViewOf(w.FormSite.Site, query)
 	q := w.request(view, w.newAccount())
 	hasForm := view.Room.Obstacle == nil
 	if possible := w.anyAccepted(view, q); possible != hasForm {
-		w.t.Errorf("%+v: Pay has a form: %t; the ledger accepts a request: %t", q, hasForm, possible)
+		w.T.Errorf("%+v: Pay has a form: %t; the ledger accepts a request: %t", q, hasForm, possible)
 	}
 	if !hasForm {
 		w.seen["no form"]++
@@ -187,16 +188,16 @@ func (w *rangeWorld) step(orderNo, from string) string {
 
 	// Once an account is typed that has a history, the page shows that request's own figures.
 	q.Payee = oneOf(w, q.Payee, q.Payee, "alipay:13900000001, Han Mei")
-	outcome, found := w.decide(&q, 10+w.random.Int64N(minorOf(types.Sum(*view.Room.Most))/2+1))
+	outcome, found := w.decide(&q, 10+w.random.Int64N(MinorOf(types.Sum(*view.Room.Most))/2+1))
 	if outcome == isRefused {
 		return ""
 	}
 	view.Room.setRange(found)
 	w.checkFigures(q, view.Room)
 	if outcome == needsNone && oneOf(w, true, true, false) {
-		return w.send(q, "PAID")
+		return w.Send(q, "PAID")
 	}
-	return w.ask(apitest.Agent, q).PayoutNo
+	return w.Ask(apitest.Agent, q).PayoutNo
 }
 
 func TestPayShowsTheLimitsThatHold(t *testing.T) {
@@ -206,18 +207,18 @@ func TestPayShowsTheLimitsThatHold(t *testing.T) {
 	t.Parallel()
 	seen := map[string]int{}
 	for seed := range uint64(4) {
-		w := &rangeWorld{formSite: newRoutedSite(t), random: rand.New(rand.NewPCG(seed, 95)), seen: seen}
+		w := &rangeWorld{FormSite: newRoutedSite(t), random: rand.New(rand.NewPCG(seed, 95)), seen: seen}
 		for n := range 6 {
 			w.changeRules()
 			orderNo, from := fmt.Sprint("r", n), ""
-			w.must(nil, w.platform().PutOrder(t.Context(), orderNo, types.OrderFacts{
-				State: "completed", Customer: oneOf(w, "", "lily", "rose"), Payee: oneOf(w, "", w.newAccount()), Total: minor(20_00+w.random.Int64N(300_00), "CNY"),
+			w.Must(nil, w.Platform().PutOrder(t.Context(), orderNo, types.OrderFacts{
+				State: "completed", Customer: oneOf(w, "", "lily", "rose"), Payee: oneOf(w, "", w.newAccount()), Total: Minor(20_00+w.random.Int64N(300_00), "CNY"),
 			}))
 			for range 4 {
 				no := w.step(orderNo, from)
 				from = ""
-				if no != "" && w.payout(no).Status == "PAID" && oneOf(w, true, true, false) {
-					w.giveBack(no)
+				if no != "" && w.Payout(no).Status == "PAID" && oneOf(w, true, true, false) {
+					w.GiveBack(no)
 					from = oneOf(w, no, no, "")
 				}
 			}
@@ -236,28 +237,28 @@ func TestPayShowsTheLimitsThatHold(t *testing.T) {
 func TestPayShowsTheLimitOfATypedAccount(t *testing.T) {
 	t.Parallel()
 	s := newRoutedSite(t)
-	s.publish(func(p *domain.Policy) { p.PayeeReviewMax = &domain.Money{Minor: 50_00, Currency: "CNY"} })
-	amy := s.as(apitest.Agent)
-	figures := func(free string) string { return english("pay.room.approval", "free", free, "most", "¥300.00") }
-	form := amy.get(Root + "/pay?order=o1")
-	form.has(t, figures("¥90.00"))
+	s.Publish(func(p *domain.Policy) { p.PayeeReviewMax = &domain.Money{Minor: 50_00, Currency: "CNY"} })
+	amy := s.BrowserAs(apitest.Agent)
+	figures := func(free string) string { return English("pay.room.approval", "free", free, "most", "¥300.00") }
+	form := amy.Get(Root + "/pay?order=o1")
+	form.Has(t, figures("¥90.00"))
 	for _, amount := range []string{"80", "301"} {
-		checked := amy.pressOn(form, "check", "amount", amount, "reason", "quality", "payee", "13812340001", "payee_name", "Li Lei")
-		checked.has(t, figures("¥50.00"))
+		checked := amy.PressOn(form, "check", "amount", amount, "reason", "quality", "payee", "13812340001", "payee_name", "Li Lei")
+		checked.Has(t, figures("¥50.00"))
 	}
 
-	s.publish(func(p *domain.Policy) {
+	s.Publish(func(p *domain.Policy) {
 		p.PayeeSource, p.PayeeReviewMax = domain.PayeeSourceTyped, &domain.Money{Minor: 50_00, Currency: "CNY"}
 	})
-	amy.get(Root+"/pay?order=o1").has(t, figures("¥50.00"), english("limit.payee_review_max"))
+	amy.Get(Root+"/pay?order=o1").Has(t, figures("¥50.00"), English("limit.payee_review_max"))
 }
 
 func TestPaySaysFromWhichAmountAFollowUpFits(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	disputed := s.pay("o1", "50.00") // beside it, more than 40.00 needs an approval
-	amy := s.as(apitest.Agent)
-	s.as(apitest.Platform).act(payoutAddress(disputed), "dispute", "kind", domain.DisputeNotReceived, "side", "customer", "why", "nothing arrived")
-	limits := english("pay.room.approval", "free", "¥90.00", "most", "¥300.00")
-	amy.get(Root+"/pay?order=o1&case="+domain.DisputeID(disputed, 1)).has(t, english("pay.room.from", "limits", limits, "from", "¥50.00"))
+	s := NewSite(t)
+	disputed := s.Pay("o1", "50.00") // beside it, more than 40.00 needs an approval
+	amy := s.BrowserAs(apitest.Agent)
+	s.BrowserAs(apitest.Platform).Act(PayoutAddress(disputed), "dispute", "kind", domain.DisputeNotReceived, "side", "customer", "why", "nothing arrived")
+	limits := English("pay.room.approval", "free", "¥90.00", "most", "¥300.00")
+	amy.Get(Root+"/pay?order=o1&case="+domain.DisputeID(disputed, 1)).Has(t, English("pay.room.from", "limits", limits, "from", "¥50.00"))
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/amends-ledger/amends/internal/payout"
 )
 
-// payAgainAddress is the Pay form, filled in from a payout. It replaces that payout, unless that
+// PayAgainAddress is the Pay form, filled in from a payout. It replaces that payout, unless that
 // was a refused request.
-func payAgainAddress(orderNo, payoutNo string) string {
+func PayAgainAddress(orderNo, payoutNo string) string {
 	return Root + "/pay?order=" + url.QueryEscape(orderNo) + "&from=" + payoutNo
 }
 
@@ -27,16 +27,16 @@ type relation struct {
 
 	Because domain.Because // why, if that payout is waiting or paid
 
-	Earlier  []earlierPayout // to ask about, if From is empty
+	Earlier  []EarlierPayout // to ask about, if From is empty
 	Answer   string          // one of their answers, or Additional
 	answered *types.Payout   // that Answer names
 
-	Suspects  []earlierPayout // further ones, which the ledger has asked about
+	Suspects  []EarlierPayout // further ones, which the ledger has asked about
 	confirmed []string        // those of them that the request comes on top of
 
 	resent *types.Payout // the paid payout that is said not to have arrived
 
-	Underpaid *earlierPayout // whose rest is owed, unless Earlier has it
+	Underpaid *EarlierPayout // whose rest is owed, unless Earlier has it
 	Rest      string         // the answer: its number, or "other"
 }
 
@@ -44,7 +44,7 @@ type relation struct {
 func (r *relation) Lowers() bool { return r.Because == domain.BecauseLowered }
 
 // relate finds the payout that the form replaces, if any.
-func (p *payView) relate(v *visit) error {
+func (p *payView) relate(v *Visit) error {
 	p.confirmed = strings.Fields(strings.Join(v.PostForm["additional_to"], " "))
 	for _, no := range p.confirmed[:min(len(p.confirmed), domain.MaxAdditionalTo)] {
 		p.addSuspect(v, no)
@@ -58,8 +58,8 @@ func (p *payView) relate(v *visit) error {
 		if err != nil {
 			return err
 		}
-		if p.InPanel && !v.inPanel(was) {
-			return outsidePanel()
+		if p.InPanel && !v.InPanel(was) {
+			return OutsidePanel()
 		}
 		if v.FormValue("less") != "" && was.Status != string(domain.Refused) {
 			p.Because = domain.BecauseLowered
@@ -72,15 +72,15 @@ func (p *payView) relate(v *visit) error {
 			if err := p.replace(v, was); err != nil {
 				return err
 			}
-			p.Failure = whyEnded(v, p.Replaced)
+			p.Failure = WhyEnded(v, p.Replaced)
 			return nil
 		}
 		if err := p.keepCase(v, no); err != nil {
 			return err
 		}
 	}
-	p.Answer, p.Rest = v.text("unpaid"), v.text("rest")
-	no, isMistake := strings.CutPrefix(p.Answer, mistakePrefix)
+	p.Answer, p.Rest = v.Text("unpaid"), v.Text("rest")
+	no, isMistake := strings.CutPrefix(p.Answer, MistakePrefix)
 	switch {
 	case !domain.IsPayoutNo(no):
 		return nil
@@ -100,7 +100,7 @@ func (p *payView) relate(v *visit) error {
 // findRoomByReplacing offers the form on an order that has no room for a further payout, if replacing one
 // that the form asks about would be accepted. It tries only the newest of each kind, because each try
 // reads all payouts of the order, and those of one kind free the same limits.
-func (p *payView) findRoomByReplacing(v *visit) error {
+func (p *payView) findRoomByReplacing(v *Visit) error {
 	if p.Replaced != nil {
 		return nil
 	}
@@ -114,7 +114,7 @@ func (p *payView) findRoomByReplacing(v *visit) error {
 		if p.Room.Obstacle == nil && p.Room.OnlyReason == "" {
 			return nil
 		}
-		k := kind{row.Status, because(row), row.Offers(payout.Report), row.Reason == v.deciding.AllowanceReason}
+		k := kind{row.Status, because(row), row.Offers(payout.Report), row.Reason == v.Deciding.AllowanceReason}
 		if tried[k] {
 			continue
 		}
@@ -130,21 +130,21 @@ func (p *payView) findRoomByReplacing(v *visit) error {
 	return nil
 }
 
-func (p *payView) payoutOfOrder(v *visit, no string) (*types.Payout, error) {
-	was, err := v.merchant.Payout(v.Context(), no)
+func (p *payView) payoutOfOrder(v *Visit, no string) (*types.Payout, error) {
+	was, err := v.Merchant.Payout(v.Context(), no)
 	if client.IsNotFound(err) || err == nil && was.OrderNo != p.Order.OrderNo && !slices.Contains(p.Order.Parts, was.OrderNo) {
-		return nil, v.wrong("pay.replaces.unrelated", "payout", no)
+		return nil, v.Wrong("pay.replaces.unrelated", "payout", no)
 	}
 	return &was, err
 }
 
 // dropResolvedCase makes a form that has outlived its case an ordinary one. Without an open case, naming the
 // disputed payout would declare the request additional to it, which only the rest of an underpayment is.
-func (p *payView) dropResolvedCase(v *visit) error {
-	if p.Case == "" || !v.can("get-dispute") {
+func (p *payView) dropResolvedCase(v *Visit) error {
+	if p.Case == "" || !v.Can("get-dispute") {
 		return nil
 	}
-	d, err := v.merchant.Dispute(v.Context(), p.Case)
+	d, err := v.Merchant.Dispute(v.Context(), p.Case)
 	if client.IsNotFound(err) {
 		return nil
 	}
@@ -155,7 +155,7 @@ func (p *payView) dropResolvedCase(v *visit) error {
 }
 
 // takeDisputedArticle starts a follow-up with the article of the disputed payout, so that reports count both for it.
-func (p *payView) takeDisputedArticle(v *visit) {
+func (p *payView) takeDisputedArticle(v *Visit) {
 	if p.Case == "" || p.Sent || p.InPanel {
 		return
 	}
@@ -165,7 +165,7 @@ func (p *payView) takeDisputedArticle(v *visit) {
 	}
 }
 
-func (p *payView) refill(v *visit, was *types.Payout) {
+func (p *payView) refill(v *Visit, was *types.Payout) {
 	p.Amount, p.Reason = was.Money.Amount, was.Reason
 	switch {
 	case p.Lowers():
@@ -174,19 +174,20 @@ func (p *payView) refill(v *visit, was *types.Payout) {
 		p.Amount = cmp.Or(was.Promise.Due, &was.Promise.Promised).Amount
 	}
 	p.Article = was.Article
-	p.Failure = earlierCause(v, was)
+	p.Failure = EarlierCause(v, was)
 	p.BuyerNote, p.InternalNote = was.BuyerNote, was.InternalNote
 	if was.Status == string(domain.Refused) { // the form repeats that request, and replaces nothing
 		p.External = was.External
 	}
 }
 
-func whyEnded(v *visit, p *types.Payout) string {
+// WhyEnded says why a payout was not paid.
+func WhyEnded(v *Visit, p *types.Payout) string {
 	return cmp.Or(stoppingRule(v, p.Rejection), p.Rejection, failure(v, cmp.Or(p.DecidingRule, p.FailureCode), p.ProviderError))
 }
 
 // replace makes the request a replacement in the chain of a payout.
-func (p *payView) replace(v *visit, was *types.Payout) (err error) {
+func (p *payView) replace(v *Visit, was *types.Payout) (err error) {
 	p.Replaced = was
 	if no := newestOfChain(v, was); no != was.PayoutNo && p.Because == "" {
 		p.Replaced, err = p.payoutOfOrder(v, no)
@@ -202,8 +203,8 @@ func (p *payView) replace(v *visit, was *types.Payout) (err error) {
 
 // newestOfChain keeps to the payout that the form showed, so that a form that is sent again makes the same
 // request. The ledger links it to the chain's end anyway.
-func newestOfChain(v *visit, p *types.Payout) string {
-	chain, shown := domain.Each(p.Chain), v.text("shown")
+func newestOfChain(v *Visit, p *types.Payout) string {
+	chain, shown := domain.Each(p.Chain), v.Text("shown")
 	newest := p.PayoutNo
 	for _, member := range chain {
 		if member.PayoutNo == shown {
@@ -215,12 +216,12 @@ func newestOfChain(v *visit, p *types.Payout) string {
 }
 
 // keepCase makes the request a follow-up for the open case that a payout followed up, if any.
-func (p *payView) keepCase(v *visit, no string) error {
-	if p.Case != "" || p.InPanel || !v.can("list-payout-events") {
+func (p *payView) keepCase(v *Visit, no string) error {
+	if p.Case != "" || p.InPanel || !v.Can("list-payout-events") {
 		return nil
 	}
 	disputed := ""
-	err := eachEvent(v, no, func(event domain.Event) {
+	err := EachEvent(v, no, func(event domain.Event) {
 		switch e := event.(type) {
 		case domain.PayoutRequested:
 			disputed = e.Earlier
@@ -231,7 +232,7 @@ func (p *payView) keepCase(v *visit, no string) error {
 	if err != nil || disputed == "" {
 		return err
 	}
-	err = eachEvent(v, disputed, func(event domain.Event) {
+	err = EachEvent(v, disputed, func(event domain.Event) {
 		switch e := event.(type) {
 		case domain.DisputeOpened:
 			p.Case = e.Dispute
@@ -245,8 +246,9 @@ func (p *payView) keepCase(v *visit, no string) error {
 	return err
 }
 
-func eachEvent(v *visit, payoutNo string, do func(domain.Event)) error {
-	stored, err := v.merchant.PayoutEvents(v.Context(), payoutNo)
+// EachEvent visits a payout's events, oldest first.
+func EachEvent(v *Visit, payoutNo string, do func(domain.Event)) error {
+	stored, err := v.Merchant.PayoutEvents(v.Context(), payoutNo)
 	if err != nil {
 		return err
 	}
@@ -260,8 +262,8 @@ func eachEvent(v *visit, payoutNo string, do func(domain.Event)) error {
 	return nil
 }
 
-// failuresOf returns a refusal's failures of one rule.
-func failuresOf(err error, rule domain.Rule) (found []types.Failure) {
+// FailuresOf returns a refusal's failures of one rule.
+func FailuresOf(err error, rule domain.Rule) (found []types.Failure) {
 	if refused, ok := errors.AsType[*types.Problem](err); ok {
 		for _, f := range refused.Failures {
 			if f.Rule == string(rule) {

@@ -32,7 +32,7 @@ func (p *payView) newAccountChoice() *accountChoice {
 	c.Refused = p.AccountWasRefused()
 	if !p.Room.NeedsPayee {
 		c.Ordered = cmp.Or(p.Order.Payee, p.Order.Customer)
-		c.Order = "order " + hashOf(c.Previous+" "+c.Ordered)
+		c.Order = "order " + HashOf(c.Previous+" "+c.Ordered)
 	}
 	return c
 }
@@ -56,11 +56,11 @@ func (p *payView) MayNeedAnotherAccount() bool {
 
 // chooseAccount sets p.Choice if a replacement needs one. Masked accounts cannot be compared, so
 // dry runs ask the ledger.
-func (p *payView) chooseAccount(v *visit) error {
+func (p *payView) chooseAccount(v *Visit) error {
 	if p.Replaced == nil {
 		return p.offerLastAccount(v)
 	}
-	was, answer := p.Replaced, v.text("account")
+	was, answer := p.Replaced, v.Text("account")
 	trial := p.newRequest(p.Customer)
 	trial.Money, trial.Reason, trial.Replaces = was.Money, was.Reason, was.PayoutNo
 	if p.Lowers() {
@@ -70,18 +70,18 @@ func (p *payView) chooseAccount(v *visit) error {
 	}
 	differs := answer != "" || p.Room.NeedsPayee && was.Payee != ""
 	if !differs && !p.Room.NeedsPayee {
-		_, err := v.merchant.CheckPayout(v.Context(), trial)
-		if statusOf(err) >= http.StatusInternalServerError {
+		_, err := v.Merchant.CheckPayout(v.Context(), trial)
+		if StatusOf(err) >= http.StatusInternalServerError {
 			return err
 		}
-		differs = failuresOf(err, domain.RuleReplacementAccount) != nil
+		differs = FailuresOf(err, domain.RuleReplacementAccount) != nil
 	}
 	if !differs {
 		return nil
 	}
 	trial.PayeeOf = was.PayoutNo
-	checked, err := v.merchant.CheckPayout(v.Context(), trial)
-	if statusOf(err) >= http.StatusInternalServerError {
+	checked, err := v.Merchant.CheckPayout(v.Context(), trial)
+	if StatusOf(err) >= http.StatusInternalServerError {
 		return err
 	}
 	p.Choice = p.newAccountChoice()
@@ -91,7 +91,7 @@ func (p *payView) chooseAccount(v *visit) error {
 	}
 	disputed := disputesAccount(&checked, err)
 	p.Choice.Missed = disputed || was.Misdirected
-	p.Choice.Reusable = !rejectsField(err, "payee_of") && was.Payee != types.PayeeErased && !disputed
+	p.Choice.Reusable = !RejectsField(err, "payee_of") && was.Payee != types.PayeeErased && !disputed
 	if answer == "" && p.Lowers() && p.Choice.Reusable { // the approval has shown it
 		p.Choice.Answer = p.Choice.Same
 	}
@@ -103,26 +103,26 @@ func disputesAccount(checked *types.PayoutReceipt, refusal error) bool {
 	const rule = domain.RulePayeeDisputed
 	afterCode := checked.Clearance != nil && slices.ContainsFunc(checked.Clearance.Over, func(f types.Failure) bool { return f.Rule == string(rule) })
 	beforeCode := slices.ContainsFunc(excess(checked), func(f domain.Failure) bool { return f.Rule == rule })
-	return afterCode || beforeCode || failuresOf(refusal, rule) != nil
+	return afterCode || beforeCode || FailuresOf(refusal, rule) != nil
 }
 
 func (c *accountChoice) isSame() bool  { return c.Reusable && c.Answer == c.Same }
 func (c *accountChoice) isOrder() bool { return c.Ordered != "" && c.Answer == c.Order }
 
 // checkNotBoth comes before the entered account's own errors, because choosing another hides its fields. c may be nil.
-func (c *accountChoice) checkNotBoth(v *visit, entered *accountFields) error {
+func (c *accountChoice) checkNotBoth(v *Visit, entered *AccountFields) error {
 	chosen := c != nil && (c.isSame() || c.isOrder())
 	switch {
 	case chosen && entered.Number != "":
-		return v.wrongField("payee", "pay.account.both")
+		return v.WrongField("payee", "pay.account.both")
 	case chosen && entered.Holder != "":
-		return v.wrongField("payee_name", "pay.account.both")
+		return v.WrongField("payee_name", "pay.account.both")
 	}
 	return nil
 }
 
 // complete adds the chosen account to a request. Entering an account is a choice too.
-func (c *accountChoice) complete(v *visit, q *types.PayoutRequest) error {
+func (c *accountChoice) complete(v *Visit, q *types.PayoutRequest) error {
 	switch {
 	case q.Payee != "":
 	case c.isSame():
@@ -130,9 +130,9 @@ func (c *accountChoice) complete(v *visit, q *types.PayoutRequest) error {
 	case c.isOrder():
 		q.NewAccount = true
 	case c.Answer == otherAccount, !c.Reusable && c.Ordered == "":
-		return v.wrongField("payee", "pay.account.enter")
+		return v.WrongField("payee", "pay.account.enter")
 	default:
-		return v.wrongField("account", "pay.account.missing")
+		return v.WrongField("account", "pay.account.missing")
 	}
 	return nil
 }

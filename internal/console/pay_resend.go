@@ -13,29 +13,29 @@ import (
 func limitsResend(f types.Failure) bool { return payout.CountsEarlier(domain.Rule(f.Rule)) }
 
 // Reportable returns the payouts that cannot be sent again before a case is upheld, and have none yet.
-func (p *payView) Reportable() []earlierPayout {
-	return slices.DeleteFunc(slices.Clone(p.Earlier), func(e earlierPayout) bool { return !e.Offers(payout.Report) || e.IsDisputed() })
+func (p *payView) Reportable() []EarlierPayout {
+	return slices.DeleteFunc(slices.Clone(p.Earlier), func(e EarlierPayout) bool { return !e.Offers(payout.Report) || e.IsDisputed() })
 }
 
 // report passes on that one of the order's payouts did not arrive.
-func (p *payView) report(v *visit) (any, error) {
-	was, err := p.payoutOfOrder(v, v.text("payout"))
+func (p *payView) report(v *Visit) (any, error) {
+	was, err := p.payoutOfOrder(v, v.Text("payout"))
 	if err != nil {
 		return nil, err
 	}
-	complaint := types.DisputeOpen{Kind: domain.DisputeNotReceived, Why: v.text("why")}
-	if _, err := v.merchant.Contest(v.Context(), was.PayoutNo, complaint, v.key("dispute")); err != nil {
+	complaint := types.DisputeOpen{Kind: domain.DisputeNotReceived, Why: v.Text("why")}
+	if _, err := v.Merchant.Contest(v.Context(), was.PayoutNo, complaint, v.Key("dispute")); err != nil {
 		return nil, err
 	}
-	return v.goTo(Root + "/pay?order=" + url.QueryEscape(p.OrderNo))
+	return v.GoTo(Root + "/pay?order=" + url.QueryEscape(p.OrderNo))
 }
 
 // findResent notes the paid payout that the form sends again, if any. It needs p.Room.
-func (p *payView) findResent(v *visit) error {
+func (p *payView) findResent(v *Visit) error {
 	was := p.Replaced
 	if was == nil && p.Case != "" && !p.InPanel {
 		disputed, err := p.payoutOfOrder(v, domain.PayoutOfDispute(p.Case))
-		if _, unrelated := errors.AsType[*mistake](err); err != nil && !unrelated {
+		if _, unrelated := errors.AsType[*Mistake](err); err != nil && !unrelated {
 			return err
 		}
 		was = disputed
@@ -43,13 +43,13 @@ func (p *payView) findResent(v *visit) error {
 	if was == nil || was.Status != string(domain.Paid) || was.Misdirected {
 		return nil
 	}
-	if p.Because != domain.BecauseNotReceived && !isDisputed(was) {
+	if p.Because != domain.BecauseNotReceived && !IsDisputed(was) {
 		return nil
 	}
 	p.resent = was
 	p.hideShortRange()
 	if p.Room.usedUp {
-		p.Room.Obstacle = v.problem(p.wayToResend(v))
+		p.Room.Obstacle = v.Problem(p.wayToResend(v))
 	}
 	return nil
 }
@@ -59,7 +59,7 @@ func (p *payView) fallsShort(most *types.Money) bool {
 	if p.resent == nil {
 		return false
 	}
-	return most == nil || lessThan(*most, p.resent.Money, domain.Currency(most.Currency))
+	return most == nil || LessThan(*most, p.resent.Money, domain.Currency(most.Currency))
 }
 
 func (p *payView) hideShortRange() {
@@ -69,7 +69,7 @@ func (p *payView) hideShortRange() {
 }
 
 // explainResend replaces a refusal by a limit that counts the resent payout, and returns any other error as it is.
-func (p *payView) explainResend(v *visit, err error) error {
+func (p *payView) explainResend(v *Visit, err error) error {
 	refused, ok := errors.AsType[*types.Problem](err)
 	if !ok || refused.Deciding >= len(refused.Failures) {
 		return err
@@ -80,15 +80,15 @@ func (p *payView) explainResend(v *visit, err error) error {
 	return err
 }
 
-func (p *payView) wayToResend(v *visit) error {
-	money, _ := showMoney(p.resent.Money) // the API wrote it
-	var try []step
-	if !isDisputed(p.resent) {
-		try = append(try, step{Text: v.say("pay.resend.report") + " "})
+func (p *payView) wayToResend(v *Visit) error {
+	money, _ := ShowMoney(p.resent.Money) // the API wrote it
+	var try []Step
+	if !IsDisputed(p.resent) {
+		try = append(try, Step{Text: v.Say("pay.resend.report") + " "})
 	}
-	try = append(try, step{Text: v.say("pay.resend.uphold", "money", money)})
-	if href := newEarlierPayout(v, *p.resent).Href; href != "" {
-		try = append(try, step{v.say("advice.link", "page", p.resent.PayoutNo), href})
+	try = append(try, Step{Text: v.Say("pay.resend.uphold", "money", money)})
+	if href := NewEarlierPayout(v, *p.resent).Href; href != "" {
+		try = append(try, Step{Text: v.Say("advice.link", "page", p.resent.PayoutNo), Href: href})
 	}
-	return &mistake{text: v.say("pay.resend.counts", "money", money), try: try}
+	return &Mistake{Text: v.Say("pay.resend.counts", "money", money), Try: try}
 }

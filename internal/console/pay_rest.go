@@ -11,25 +11,25 @@ import (
 
 // totalAfter is what the customer will have for the order after a follow-up or a payout toward a rest. It shows
 // an amount that was meant as the total before it is paid. It is nil for any other payout.
-func (p *payView) totalAfter(v *visit) *types.Money {
+func (p *payView) totalAfter(v *Visit) *types.Money {
 	paysMore := p.Case != "" || domain.IsPayoutNo(p.Rest)
-	amount, err := money(v, p.Amount)
+	amount, err := Money(v, p.Amount)
 	if !paysMore || p.resent != nil || err != nil {
 		return nil
 	}
-	return new(minor(minorOf(types.Sum(p.Order.PaidOut))+minorOf(types.Sum(amount)), domain.Currency(amount.Currency)))
+	return new(Minor(MinorOf(types.Sum(p.Order.PaidOut))+MinorOf(types.Sum(amount)), domain.Currency(amount.Currency)))
 }
 
 // askFirst shows the questions that the ledger has about a follow-up as its form opens.
-func (p *payView) askFirst(v *visit) {
+func (p *payView) askFirst(v *Visit) {
 	q := p.newRequest("")
 	q.Reason = p.Reason
 	if p.Replaced != nil {
 		q.Replaces = p.Replaced.PayoutNo
 	}
 	var err error
-	if q.Money, err = money(v, p.Amount); err == nil {
-		_, err = v.merchant.CheckPayout(v.Context(), q)
+	if q.Money, err = Money(v, p.Amount); err == nil {
+		_, err = v.Merchant.CheckPayout(v.Context(), q)
 	}
 	p.askAbout(v, err)
 	if err != nil && !client.IsRefusal(err) { // it cannot be checked before it has an amount or an account
@@ -41,8 +41,8 @@ func (p *payView) askFirst(v *visit) {
 
 // askInstead returns the refusal of a follow-up's dry run if it lacks an answer, and otherwise nil. A
 // refused request would stay in the case's replay and evidence.
-func (p *payView) askInstead(v *visit, refusal error) error {
-	suspects := failuresOf(refusal, domain.RuleDuplicateSuspected)
+func (p *payView) askInstead(v *Visit, refusal error) error {
+	suspects := FailuresOf(refusal, domain.RuleDuplicateSuspected)
 	if p.Case == "" || suspects == nil || p.isSentAgain(v) {
 		return nil
 	}
@@ -50,38 +50,38 @@ func (p *payView) askInstead(v *visit, refusal error) error {
 	return p.explainResend(v, refusal)
 }
 
-func (p *payView) isSentAgain(v *visit) bool {
+func (p *payView) isSentAgain(v *Visit) bool {
 	return slices.Contains(p.Order.Payouts, payoutOfForm(v))
 }
 
 // checkOvertaken ends a form for a follow-up or a rest if its order has had a payout since it was shown. Its
 // amount was meant for what was owed then, and the question about a duplicate would offer to pay that twice.
-func (p *payView) checkOvertaken(v *visit) error {
+func (p *payView) checkOvertaken(v *Visit) error {
 	if !v.PostForm.Has("seen") || p.isSentAgain(v) {
 		return nil
 	}
-	seen := strings.Fields(v.text("seen"))
+	seen := strings.Fields(v.Text("seen"))
 	for _, no := range slices.Backward(p.Order.Payouts) {
 		if slices.Contains(seen, no) {
 			continue
 		}
 		newer := p.describe(v, no)
-		try := []step{{Text: v.say("pay.overtaken.try") + " "}}
+		try := []Step{{Text: v.Say("pay.overtaken.try") + " "}}
 		if newer.Href != "" {
-			try = append(try, step{v.say("advice.link", "page", no), newer.Href})
+			try = append(try, Step{Text: v.Say("advice.link", "page", no), Href: newer.Href})
 		}
-		return &mistake{text: v.say("pay.overtaken", "payout", newer.Facts), try: try}
+		return &Mistake{Text: v.Say("pay.overtaken", "payout", newer.Facts), Try: try}
 	}
 	return nil
 }
 
 // completeRest keeps the answer once the rest is paid, so that a form that is sent again makes the same request.
-func (r *relation) completeRest(v *visit, q *types.PayoutRequest) error {
+func (r *relation) completeRest(v *Visit, q *types.PayoutRequest) error {
 	if r.Underpaid != nil && r.Rest == "" {
-		return v.wrongField("rest", "pay.unpaid.missing")
+		return v.WrongField("rest", "pay.unpaid.missing")
 	}
 	if domain.IsPayoutNo(r.Rest) {
-		q.AdditionalTo = domain.Several(withThe(r.Rest, domain.Each(q.AdditionalTo)...))
+		q.AdditionalTo = domain.Several(WithThe(r.Rest, domain.Each(q.AdditionalTo)...))
 	}
 	return nil
 }

@@ -1,4 +1,4 @@
 package console
 
-// payScreen has the pages.
-var payScreen = screen{templates: templateFiles, handlers: []handler{payHandler}}
+// PayScreen has the pages.
+var PayScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{payHandler}}

@@ -7,11 +7,11 @@ import (
 )
 
 // showPayAgain shows a submitted Pay form with the questions that a dry run raises now.
-func showPayAgain(v *visit) (any, error) {
+func showPayAgain(v *Visit) (any, error) {
 	p := newPayView(v)
 	if err := p.prepare(v); errors.Is(err, errNoOrder) || err == nil && p.Order == nil {
-		return p, v.wrongField("order", "pay.unknown", "order", p.OrderNo)
-	} else if err != nil || v.action() == "not_received" {
+		return p, v.WrongField("order", "pay.unknown", "order", p.OrderNo)
+	} else if err != nil || v.Action() == "not_received" {
 		return p, err
 	}
 	if p.Photos != nil {
@@ -23,10 +23,10 @@ func showPayAgain(v *visit) (any, error) {
 	if err != nil {
 		return p, err
 	}
-	if v.action() == "check" {
+	if v.Action() == "check" {
 		return p, p.judge(v, q)
 	}
-	answer, err := v.merchant.CheckPayout(v.Context(), q)
+	answer, err := v.Merchant.CheckPayout(v.Context(), q)
 	if client.IsRefusal(err) {
 		p.askAbout(v, err)
 		return p, nil

@@ -14,51 +14,51 @@ import (
 // for the same: the customer is paid once. Who means it twice says so.
 func TestPayOnce(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	b := s.as(apitest.Agent)
-	ask := func(key string, more ...string) shown {
-		return b.post("/console/pay", append([]string{"key", key, "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask"}, more...)...)
+	s := NewSite(t)
+	b := s.BrowserAs(apitest.Agent)
+	ask := func(key string, more ...string) Shown {
+		return b.Post("/console/pay", append([]string{"key", key, "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask"}, more...)...)
 	}
 	first, again := ask("one"), ask("one")
-	if first.status != http.StatusOK || !strings.HasPrefix(first.at, "/console/records/P") || again.at != first.at {
-		t.Fatalf("%s, then %s", first.at, again.at)
+	if first.Status != http.StatusOK || !strings.HasPrefix(first.At, "/console/records/P") || again.At != first.At {
+		t.Fatalf("%s, then %s", first.At, again.At)
 	}
-	no := strings.TrimPrefix(first.at, "/console/records/")
+	no := strings.TrimPrefix(first.At, "/console/records/")
 	tab := ask("two")
-	if tab.status < 400 || !strings.Contains(tab.html, `name="unpaid" value="`+additionalPrefix+no+`"`) || !strings.Contains(tab.html, `value="12.30"`) {
-		t.Errorf("a second tab: %d at %s: %s", tab.status, tab.at, tab.html)
+	if tab.Status < 400 || !strings.Contains(tab.HTML, `name="unpaid" value="`+AdditionalPrefix+no+`"`) || !strings.Contains(tab.HTML, `value="12.30"`) {
+		t.Errorf("a second tab: %d at %s: %s", tab.Status, tab.At, tab.HTML)
 	}
-	if all := listed(b.get("/console/records?status=AWAITING_SMS")); len(all) != 1 {
+	if all := Listed(b.Get("/console/records?status=AWAITING_SMS")); len(all) != 1 {
 		t.Errorf("%v wait for a code", all)
 	}
-	if meant := ask("three", "unpaid", additionalPrefix+no); !strings.HasPrefix(meant.at, "/console/records/P") || meant.at == first.at {
-		t.Errorf("meant twice: %d at %s: %s", meant.status, meant.at, meant.html)
+	if meant := ask("three", "unpaid", AdditionalPrefix+no); !strings.HasPrefix(meant.At, "/console/records/P") || meant.At == first.At {
+		t.Errorf("meant twice: %d at %s: %s", meant.Status, meant.At, meant.HTML)
 	}
 }
 
 // People copy the whole text message.
 func TestPastedCode(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	b := s.as(apitest.Agent)
-	asked := b.post("/console/pay", "key", "one", "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
-	code, err := s.Code(t.Context(), strings.TrimPrefix(asked.at, "/console/records/"))
+	s := NewSite(t)
+	b := s.BrowserAs(apitest.Agent)
+	asked := b.Post("/console/pay", "key", "one", "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
+	code, err := s.Code(t.Context(), strings.TrimPrefix(asked.At, "/console/records/"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	paid := b.post(asked.at, "key", "two", "merchant", "m1", "do", "confirm", "code", "【小店】您正在确认一笔打款，验证码"+code)
-	if paid.status != http.StatusOK || strings.Contains(paid.html, `name="code"`) {
-		t.Errorf("%d: %s", paid.status, paid.html)
+	paid := b.Post(asked.At, "key", "two", "merchant", "m1", "do", "confirm", "code", "【小店】您正在确认一笔打款，验证码"+code)
+	if paid.Status != http.StatusOK || strings.Contains(paid.HTML, `name="code"`) {
+		t.Errorf("%d: %s", paid.Status, paid.HTML)
 	}
 }
 
 func TestOrderSummarySeparatesPaidFromInProgress(t *testing.T) {
 	t.Parallel()
-	b := newSite(t).as(apitest.Agent)
-	b.post("/console/pay", "key", "one", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
-	page := b.get("/console/pay?order=o1")
+	b := NewSite(t).BrowserAs(apitest.Agent)
+	b.Post("/console/pay", "key", "one", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
+	page := b.Get("/console/pay?order=o1")
 	for name, amount := range map[string]string{"pay.given": "0.00", "records.group.open": "12.30"} {
-		_, figure, _ := strings.Cut(page.html, "<dt>"+say(explain.English, name)+"</dt>")
+		_, figure, _ := strings.Cut(page.HTML, "<dt>"+Say(explain.English, name)+"</dt>")
 		if figure, _, _ = strings.Cut(figure, "</dd>"); !strings.Contains(figure, "¥"+amount) {
 			t.Errorf("%s is %q, want %s", name, figure, amount)
 		}
@@ -68,28 +68,28 @@ func TestOrderSummarySeparatesPaidFromInProgress(t *testing.T) {
 // The hint's maximum is the largest amount that is not refused.
 func TestAmountHintIncludesApproval(t *testing.T) {
 	t.Parallel()
-	b := newSite(t).as(apitest.Agent)
-	hint := regexp.MustCompile(`¥([\d,]+)\.00 with approval`).FindStringSubmatch(b.get("/console/pay?order=o1").html)
+	b := NewSite(t).BrowserAs(apitest.Agent)
+	hint := regexp.MustCompile(`¥([\d,]+)\.00 with approval`).FindStringSubmatch(b.Get("/console/pay?order=o1").HTML)
 	if hint == nil {
 		t.Fatal("the hint names no maximum with approval")
 	}
 	for amount, want := range map[string]string{hint[1] + ".00": "pay.judged.approval", hint[1] + ".01": "pay.judged.no", "0": "pay.amount.positive"} {
-		b.post("/console/pay", "key", "k", "order", "o1", "amount", amount, "reason", "shipping", "do", "check").has(t, say(explain.English, want))
+		b.Post("/console/pay", "key", "k", "order", "o1", "amount", amount, "reason", "shipping", "do", "check").Has(t, Say(explain.English, want))
 	}
 }
 
 func TestPayKeepsTheTicket(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	if err := s.Orders(t.Context(), "A-770012"); err != nil {
 		t.Fatal(err)
 	}
-	b := s.as(apitest.Agent)
-	b.get("/console/pay?external=T-1").has(t, `name="external" value="T-1"`)
-	b.get("/console/pay?order=0012&external=T-1").has(t, "&amp;external=T-1")
-	form := b.get("/console/pay?order=0012&find=yes&external=T-1")
-	asked := b.pressOn(form, "ask", "amount", "12.30", "reason", "shipping")
-	if found := listed(b.get("/console/records?search=T-1")); len(found) != 1 {
-		t.Errorf("the ticket finds %v after %d at %s", found, asked.status, asked.at)
+	b := s.BrowserAs(apitest.Agent)
+	b.Get("/console/pay?external=T-1").Has(t, `name="external" value="T-1"`)
+	b.Get("/console/pay?order=0012&external=T-1").Has(t, "&amp;external=T-1")
+	form := b.Get("/console/pay?order=0012&find=yes&external=T-1")
+	asked := b.PressOn(form, "ask", "amount", "12.30", "reason", "shipping")
+	if found := Listed(b.Get("/console/records?search=T-1")); len(found) != 1 {
+		t.Errorf("the ticket finds %v after %d at %s", found, asked.Status, asked.At)
 	}
 }

@@ -23,24 +23,24 @@ type typing struct {
 type typingOffer struct {
 	Total       string
 	UsualLength int        // of the shop's numbers, if this one is far shorter
-	Kept        []keyValue // of the page's address
+	Kept        []KeyValue // of the page's address
 	hadRequest  bool
 }
 
 // orderOrTyped is order, except that an agent who may type an unknown order gets the one that she has typed.
-func (p *payView) orderOrTyped(v *visit) (types.Order, error) {
+func (p *payView) orderOrTyped(v *Visit) (types.Order, error) {
 	order, err := p.order(v)
 	knownByPayouts := err == nil && order.Customer == "" && order.State == "" && order.PlacedAt == nil
 	unknown := errors.Is(err, errNoOrder) && !p.Ambiguous
-	if !knownByPayouts && !unknown || v.caller.Role != string(domain.RoleAgent) || p.InPanel {
+	if !knownByPayouts && !unknown || v.Caller.Role != string(domain.RoleAgent) || p.InPanel {
 		return order, err
 	}
-	limits, _ := v.merchant.PayoutLimits(v.Context(), p.OrderNo, "") // without them, the order stays as it was found
+	limits, _ := v.Merchant.PayoutLimits(v.Context(), p.OrderNo, "") // without them, the order stays as it was found
 	if limits.TypedOrderNo == "" || knownByPayouts && !slices.ContainsFunc(limits.Obstacles, isOrderMissing) {
 		return order, err
 	}
 	continued := p.continued(v, limits.TypedOrderNo)
-	total, wrong := money(v, cmp.Or(v.FormValue("order_total"), amountOf(continued.OrderTotal)))
+	total, wrong := Money(v, cmp.Or(v.FormValue("order_total"), AmountOf(continued.OrderTotal)))
 	if wrong != nil {
 		p.offerTyping(v, order.Paid)
 		p.possible.hadRequest = knownByPayouts
@@ -52,12 +52,12 @@ func (p *payView) orderOrTyped(v *visit) (types.Order, error) {
 
 // continued returns the order's payout that the form pays again or follows up, or else the zero value. A
 // refused request does not count, because a mistyped total may be why it was refused.
-func (p *payView) continued(v *visit, orderNo string) types.Payout {
+func (p *payView) continued(v *Visit, orderNo string) types.Payout {
 	no := cmp.Or(v.FormValue("from"), domain.PayoutOfDispute(p.Case))
 	if no == "" {
 		return types.Payout{}
 	}
-	was, err := v.merchant.Payout(v.Context(), no)
+	was, err := v.Merchant.Payout(v.Context(), no)
 	if err != nil || was.OrderNo != orderNo || was.Status == string(domain.Refused) {
 		return types.Payout{}
 	}
@@ -67,27 +67,27 @@ func (p *payView) continued(v *visit, orderNo string) types.Payout {
 func isOrderMissing(f types.Failure) bool { return f.Rule == string(domain.RuleOrderMissing) }
 
 // offerTyping suggests the total of an earlier request, which may be nil.
-func (p *payView) offerTyping(v *visit, earlier *types.Money) {
-	p.possible, p.Unit = &typingOffer{Total: v.FormValue("order_total")}, &types.Money{Amount: "0", Currency: v.about.Profile.Currency}
+func (p *payView) offerTyping(v *Visit, earlier *types.Money) {
+	p.possible, p.Unit = &typingOffer{Total: v.FormValue("order_total")}, &types.Money{Amount: "0", Currency: v.About.Profile.Currency}
 	if p.possible.Total == "" {
-		p.possible.Total = amountOf(earlier)
+		p.possible.Total = AmountOf(earlier)
 	}
 	query := v.URL.Query()
 	query.Del("order_total")
 	for _, name := range slices.Sorted(maps.Keys(query)) {
-		p.possible.Kept = append(p.possible.Kept, keyValue{name, query.Get(name)})
+		p.possible.Kept = append(p.possible.Kept, KeyValue{Key: name, Value: query.Get(name)})
 	}
 }
 
 // showOffer reports whether the page offers to type the order. A number that has had a request is one, whatever its form.
-func (p *payView) showOffer(v *visit, newest []types.StoredOrder) (shown bool, err error) {
+func (p *payView) showOffer(v *Visit, newest []types.StoredOrder) (shown bool, err error) {
 	if p.possible == nil || !p.possible.hadRequest && namesCustomer(v, p.OrderNo, newest) {
 		return false, nil
 	}
 	p.Offer = p.possible
 	p.Offer.UsualLength = longerUsualLength(p.OrderNo, newest)
 	if text := v.FormValue("order_total"); text != "" {
-		err = v.wrongField("order_total", "pay.amount.wrong", "text", text)
+		err = v.WrongField("order_total", "pay.amount.wrong", "text", text)
 	}
 	return true, err
 }
@@ -107,14 +107,14 @@ func longerUsualLength(number string, orders []types.StoredOrder) int {
 }
 
 // typedOrder has the typed total, and the payouts that the order has had so far.
-func (p *payView) typedOrder(v *visit, customer string) (types.Order, error) {
-	order, err := v.merchant.Order(v.Context(), p.OrderNo)
+func (p *payView) typedOrder(v *Visit, customer string) (types.Order, error) {
+	order, err := v.Merchant.Order(v.Context(), p.OrderNo)
 	if client.IsNotFound(err) {
-		zero := minor(0, domain.Currency(p.Typed.Currency))
+		zero := Minor(0, domain.Currency(p.Typed.Currency))
 		order, err = types.Order{OrderNo: p.OrderNo, Refunded: zero, Compensated: zero, PaidOut: zero, AskedFor: zero}, nil
 	}
 	order.Customer = customer
-	order.Paid, order.Remaining, order.PayeeKinds = p.Typed, nil, importer.PayeeKinds(v.Context(), v.merchant)
+	order.Paid, order.Remaining, order.PayeeKinds = p.Typed, nil, importer.PayeeKinds(v.Context(), v.Merchant)
 	return order, err
 }
 
@@ -138,9 +138,9 @@ func (p *payView) newRequest(customer string) types.PayoutRequest {
 }
 
 // limits reads the limits for the form's order.
-func (p *payView) limits(v *visit, earlier string, options ...client.Option) (types.PayoutLimits, error) {
+func (p *payView) limits(v *Visit, earlier string, options ...client.Option) (types.PayoutLimits, error) {
 	if p.Typed != nil {
 		options = append(slices.Clip(options), client.ForOrderTotal(p.Typed.Amount))
 	}
-	return v.merchant.PayoutLimits(v.Context(), cmp.Or(p.askedNo, p.OrderNo), earlier, options...)
+	return v.Merchant.PayoutLimits(v.Context(), cmp.Or(p.askedNo, p.OrderNo), earlier, options...)
 }

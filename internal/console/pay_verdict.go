@@ -14,14 +14,14 @@ import (
 type verdict struct {
 	Status string
 	Claim  bool        // it would wait for the customer's claim
-	Limits []ruleBox   // limits for which it needs approval
-	No     *problemBox // why it would be refused
+	Limits []RuleBox   // limits for which it needs approval
+	No     *ProblemBox // why it would be refused
 
 	OtherCustomers int // who were paid at its account: it may be the previous customer's, pasted again
 
 	types.Clearance
 	Unsent *types.Unsent // why its code would not come
-	Retry  *moment       // when one can
+	Retry  *Moment       // when one can
 }
 
 // Button names the message that says what the form's button will do.
@@ -37,12 +37,12 @@ func (p *payView) Button() string {
 }
 
 // judge asks what would become of a request, and records nothing.
-func (p *payView) judge(v *visit, q types.PayoutRequest) error {
+func (p *payView) judge(v *Visit, q types.PayoutRequest) error {
 	defer p.hideShortRange()
-	answer, err := v.merchant.CheckPayout(v.Context(), q, client.WithRange())
+	answer, err := v.Merchant.CheckPayout(v.Context(), q, client.WithRange())
 	if client.IsRefusal(err) {
 		p.askAbout(v, err)
-		p.Judged = &verdict{No: v.problem(p.explainResend(v, err))}
+		p.Judged = &verdict{No: v.Problem(p.explainResend(v, err))}
 		p.Room.Most, p.Room.Freely = nil, nil // the order's figures do not hold for this request
 		p.Room.setRange(rangeBelow(v, q, err))
 		return nil
@@ -56,30 +56,30 @@ func (p *payView) judge(v *visit, q types.PayoutRequest) error {
 }
 
 // rangeBelow returns the range of a request that was refused for its amount alone, or nil.
-func rangeBelow(v *visit, q types.PayoutRequest, refusal error) *types.AmountRange {
+func rangeBelow(v *Visit, q types.PayoutRequest, refusal error) *types.AmountRange {
 	refused, ok := errors.AsType[*types.Problem](refusal)
 	if !ok || refused.Largest == nil {
 		return nil
 	}
 	q.Money = *refused.Largest
-	answer, _ := v.merchant.CheckPayout(v.Context(), q, client.WithRange()) // without it, the order's figures stay
+	answer, _ := v.Merchant.CheckPayout(v.Context(), q, client.WithRange()) // without it, the order's figures stay
 	return answer.Range
 }
 
-func verdictOf(v *visit, q *types.PayoutRequest, answer *types.PayoutReceipt) *verdict {
+func verdictOf(v *Visit, q *types.PayoutRequest, answer *types.PayoutReceipt) *verdict {
 	out := &verdict{Status: answer.Status, Claim: opensClaim(answer), Unsent: answer.Unsent, OtherCustomers: answer.OtherCustomers}
 	if answer.Unsent != nil {
-		out.Retry = v.at(answer.Unsent.RetryAt)
+		out.Retry = v.At(answer.Unsent.RetryAt)
 	}
 	if answer.Clearance != nil {
 		out.Clearance = *answer.Clearance
 	}
 	for _, f := range out.Over {
-		out.Limits = append(out.Limits, v.rule(&f))
+		out.Limits = append(out.Limits, v.Rule(&f))
 	}
 	for _, f := range excess(answer) {
-		words := explain.Failure(v.lang, f, explain.Context{Merchant: v.shopName(), Order: q.OrderNo, Agent: v.caller.Subject, Zone: v.zone})
-		out.Limits = append(out.Limits, ruleBox{What: capital(v.lang, v.local(words.What))})
+		words := explain.Failure(v.Lang, f, explain.Context{Merchant: v.ShopName(), Order: q.OrderNo, Agent: v.Caller.Subject, Zone: v.Zone})
+		out.Limits = append(out.Limits, RuleBox{What: Capital(v.Lang, v.Local(words.What))})
 	}
 	return out
 }

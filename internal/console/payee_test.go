@@ -17,7 +17,7 @@ import (
 func TestWaitsForTheCustomer(t *testing.T) {
 	t.Parallel()
 	var book *ledger.Ledger
-	s := newSiteWith(t, func(o *api.Options) { book = o.Ledger }, nil)
+	s := NewSiteWith(t, func(o *api.Options) { book = o.Ledger }, nil)
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func TestWaitsForTheCustomer(t *testing.T) {
 	if _, err := amy.Confirm(ctx, no, code); err != nil {
 		t.Fatal(err)
 	}
-	browser := s.as(apitest.Agent)
+	browser := s.BrowserAs(apitest.Agent)
 	for i, want := range []string{`<a href="https://shop.example/c?a=1&amp;b=2"`, `<code>javascript:alert(1)</code>`} {
 		link := []string{"https://shop.example/c?a=1&b=2", "javascript:alert(1)"}[i]
 		for {
@@ -52,15 +52,15 @@ func TestWaitsForTheCustomer(t *testing.T) {
 			i += 2 // it is not with its rail yet: another key
 		}
 		for _, at := range []string{"/console/pay/", "/console/records/"} {
-			page := browser.get(at + no)
-			if !strings.Contains(page.html, fragment("step.PayeeAsked")) && !strings.Contains(page.html, english("todo.customer")) {
-				t.Errorf("%s%s does not say that it waits: %s", at, no, page.html)
+			page := browser.Get(at + no)
+			if !strings.Contains(page.HTML, Fragment("step.PayeeAsked")) && !strings.Contains(page.HTML, English("todo.customer")) {
+				t.Errorf("%s%s does not say that it waits: %s", at, no, page.HTML)
 			}
-			if named := strings.Contains(page.html, "amends rails cancel"); named == strings.HasPrefix(link, "https://") {
+			if named := strings.Contains(page.HTML, "amends rails cancel"); named == strings.HasPrefix(link, "https://") {
 				t.Errorf("%s with %s names the way out: %t", at, link, named)
 			}
-			if !strings.Contains(page.html, want) {
-				t.Errorf("the page lacks %s: %s", want, page.html)
+			if !strings.Contains(page.HTML, want) {
+				t.Errorf("the page lacks %s: %s", want, page.HTML)
 			}
 		}
 	}

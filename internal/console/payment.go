@@ -14,24 +14,24 @@ import (
 	"github.com/amends-ledger/amends/internal/text/railtext"
 )
 
-// afterPayment ends a form of actOnPayment. An accepted code needs no confirmation, because the
+// AfterPayment ends a form of ActOnPayment. An accepted code needs no confirmation, because the
 // page follows the payout from there.
-func afterPayment(v *visit, to string) (any, error) {
-	if v.action() == "confirm" {
-		return v.goOn(to)
+func AfterPayment(v *Visit, to string) (any, error) {
+	if v.Action() == "confirm" {
+		return v.GoOn(to)
 	}
-	return v.goTo(to)
+	return v.GoTo(to)
 }
 
-// actOnPayment does what the pressed button says.
-func actOnPayment(v *visit, no string) (client.Answer[types.PayoutReceipt], error) {
-	m, ctx, key := v.merchant, v.Context(), v.key("")
+// ActOnPayment does what the pressed button says.
+func ActOnPayment(v *Visit, no string) (client.Answer[types.PayoutReceipt], error) {
+	m, ctx, key := v.Merchant, v.Context(), v.Key("")
 	together := strings.Fields(v.PostFormValue("together"))
-	switch v.action() {
+	switch v.Action() {
 	case "confirm":
 		code := pasted.Visible(v.PostFormValue("code"))
 		if code == "" {
-			return client.Answer[types.PayoutReceipt]{}, v.wrongField("code", "payment.code.missing")
+			return client.Answer[types.PayoutReceipt]{}, v.WrongField("code", "payment.code.missing")
 		}
 		if len(together) > 1 {
 			return m.ConfirmAll(ctx, together, code, key)
@@ -47,40 +47,40 @@ func actOnPayment(v *visit, no string) (client.Answer[types.PayoutReceipt], erro
 			return client.Answer[types.PayoutReceipt]{}, cancelTogether(v, together)
 		}
 	}
-	c := confirmation{Action: v.action(), Facts: []keyValue{v.entered("payment.why", "why")}, Danger: v.action() != "approve"}
-	if err := confirmPayout(v, no, c); err != nil {
+	c := Confirmation{Action: v.Action(), Facts: []KeyValue{v.Entered("payment.why", "why")}, Danger: v.Action() != "approve"}
+	if err := ConfirmPayout(v, no, c); err != nil {
 		return client.Answer[types.PayoutReceipt]{}, err
 	}
-	return decidePayment(v, no)
+	return DecidePayment(v, no)
 }
 
-// decidePayment approves, rejects or cancels a payout, as the pressed button says.
-func decidePayment(v *visit, no string) (client.Answer[types.PayoutReceipt], error) {
-	ctx, key, why := v.Context(), v.key(""), v.text("why")
-	switch v.action() {
+// DecidePayment approves, rejects or cancels a payout, as the pressed button says.
+func DecidePayment(v *Visit, no string) (client.Answer[types.PayoutReceipt], error) {
+	ctx, key, why := v.Context(), v.Key(""), v.Text("why")
+	switch v.Action() {
 	case "cancel":
-		return v.merchant.Cancel(ctx, no, why, key)
+		return v.Merchant.Cancel(ctx, no, why, key)
 	case "approve":
-		return decider(v, no).ApproveFigures(ctx, no, v.PostFormValue("shown"), why, key)
+		return Decider(v, no).ApproveFigures(ctx, no, v.PostFormValue("shown"), why, key)
 	case "reject":
-		return decider(v, no).Reject(ctx, no, why, key)
+		return Decider(v, no).Reject(ctx, no, why, key)
 	}
-	return client.Answer[types.PayoutReceipt]{}, v.wrong("problem.action")
+	return client.Answer[types.PayoutReceipt]{}, v.Wrong("problem.action")
 }
 
-// paymentView is a payout's state, and what can be done about it while it waits.
-type paymentView struct {
-	Form   *form
+// PaymentView is a payout's state, and what can be done about it while it waits.
+type PaymentView struct {
+	Form   *Form
 	Payout types.Payout
 	Wait   *types.Waiting
 	Total  types.Money // of all payouts that its code confirms
-	Paid   *moment     // when the customer had it
-	Until  *moment     // its code counts
-	Ends   *moment     // it expires
-	Over   []ruleBox
+	Paid   *Moment     // when the customer had it
+	Until  *Moment     // its code counts
+	Ends   *Moment     // it expires
+	Over   []RuleBox
 	Check  string    // see approversCheck
-	Held   []ruleBox // what holds it back
-	Retry  *moment   // from when on a code can be asked for, where none is on its way
+	Held   []RuleBox // what holds it back
+	Retry  *Moment   // from when on a code can be asked for, where none is on its way
 	Steps  []stepDone
 	Ended  bool   // without a payment, so its last step is its state
 	Why    string // it ended without a payment, or its provider refuses it
@@ -94,7 +94,7 @@ type paymentView struct {
 	Several bool   // the code is for more than this one
 	Linked  bool   // what the customer confirms with is an address
 
-	Blocked   []ruleBox // why it cannot be confirmed now
+	Blocked   []RuleBox // why it cannot be confirmed now
 	AfterCode string    // as in types.Clearance
 	Reserved  bool      // somebody else has to approve, so the person can at most reject
 	Approver  string    // says who
@@ -104,7 +104,7 @@ type paymentView struct {
 	History  *orderHistory   // while it awaits its code or approval
 	Pictures []attachmentRow // for its approver
 
-	TypedOrder []string // see typedOrderLines
+	TypedOrder []string // see TypedOrderLines
 	Doubts     []string // see taskRow.Doubts
 
 	SendsLink bool // the user can see its claim link, and so has to send it
@@ -115,7 +115,7 @@ type paymentView struct {
 	Interim string // for the customer, until then
 	PayNext bool   // the person requested it, so the next customer is theirs too
 
-	Typed []keyValue // the account as the Pay form has just sent it
+	Typed []KeyValue // the account as the Pay form has just sent it
 
 	SandboxCode string // of the simulated SMS
 	PanelResult string // JSON for the host page; "" outside the panel
@@ -124,15 +124,15 @@ type paymentView struct {
 // stepDone is a part of the way to the customer.
 type stepDone struct {
 	Name string
-	At   *moment // nil: not yet, unless Done
+	At   *Moment // nil: not yet, unless Done
 	Done bool    // at a time that the record does not have
 }
 
 // totalWaiting adds up those of the given payouts that still wait for their code.
-func totalWaiting(v *visit, payouts []string) (types.Money, error) {
+func totalWaiting(v *Visit, payouts []string) (types.Money, error) {
 	var amounts []types.Money
 	waiting := client.PayoutFilter{Statuses: []string{string(domain.Requested), string(domain.AwaitingSMS)}}
-	for p, err := range v.merchant.Payouts(v.Context(), waiting) {
+	for p, err := range v.Merchant.Payouts(v.Context(), waiting) {
 		if err != nil {
 			return types.Money{}, err
 		}
@@ -143,34 +143,34 @@ func totalWaiting(v *visit, payouts []string) (types.Money, error) {
 			break
 		}
 	}
-	return sumAmounts(v, amounts), nil
+	return SumAmounts(v, amounts), nil
 }
 
-// payment is what there is to see and to do about a payout.
-func payment(v *visit, no string) (*paymentView, error) {
-	p, err := v.merchant.Payout(v.Context(), no)
+// Payment is what there is to see and to do about a payout.
+func Payment(v *Visit, no string) (*PaymentView, error) {
+	p, err := v.Merchant.Payout(v.Context(), no)
 	if err != nil {
 		return nil, err
 	}
-	p.PayeeOrigin = v.unusualOrigin(p.PayeeOrigin)
-	view := &paymentView{Form: v.newForm(), Payout: p, Wait: p.Waiting, Total: p.Money, By: requester(v, &p)}
-	if v.c.o.Demo != nil {
-		view.Inbox = v.c.o.Demo.Inbox
+	p.PayeeOrigin = v.UnusualOrigin(p.PayeeOrigin)
+	view := &PaymentView{Form: v.NewForm(), Payout: p, Wait: p.Waiting, Total: p.Money, By: Requester(v, &p)}
+	if v.Console.Options.Demo != nil {
+		view.Inbox = v.Console.Options.Demo.Inbox
 	}
-	own := v.isCaller(p.RequestedBy)
+	own := v.IsCaller(p.RequestedBy)
 	if w := p.Waiting; w != nil {
-		view.Until, view.Ends = v.at(w.CodeUntil), v.at(w.Until)
+		view.Until, view.Ends = v.At(w.CodeUntil), v.At(w.Until)
 		if w.ResendAt != nil {
-			view.ResendIn = max(0, int(math.Ceil(w.ResendAt.Sub(v.c.now()).Seconds())))
+			view.ResendIn = max(0, int(math.Ceil(w.ResendAt.Sub(v.Console.Now()).Seconds())))
 		}
 		mayApprove, mayReject, err := approvalRights(v, &p)
 		if err != nil {
 			return nil, err
 		}
 		if !mayApprove {
-			view.Reserved, view.Approver = true, otherApprover(v, w, own)
+			view.Reserved, view.Approver = true, OtherApprover(v, w, own)
 		}
-		if w.For == "approval" && v.panel == nil {
+		if w.For == "approval" && v.Panel == nil {
 			if view.History, err = newOrderHistory(v, &p); err != nil {
 				return nil, err
 			}
@@ -179,28 +179,28 @@ func payment(v *visit, no string) (*paymentView, error) {
 			view.History = paidElsewhereOn(v, p.OrderNo)
 		}
 		if w.Unsent != nil {
-			view.Retry = v.at(w.Unsent.RetryAt)
+			view.Retry = v.At(w.Unsent.RetryAt)
 		}
 		view.Check = approversCheck(v, w.Over)
 		for _, f := range w.Over {
-			view.Over = append(view.Over, v.rule(&f))
+			view.Over = append(view.Over, v.Rule(&f))
 		}
 		if w.Clearance != nil {
 			view.AfterCode = w.Clearance.AfterCode
 			for _, f := range w.Clearance.Over {
-				view.Over = append(view.Over, v.rule(&f))
+				view.Over = append(view.Over, v.Rule(&f))
 			}
 		}
-		mine := own || isApprover(v, w) || v.caller.Role == string(domain.RoleOwner)
+		mine := own || IsApprover(v, w) || v.Caller.Role == string(domain.RoleOwner)
 		for _, f := range w.BlockedBy {
-			view.Blocked = append(view.Blocked, v.rule(&f))
+			view.Blocked = append(view.Blocked, v.Rule(&f))
 		}
 		blocked := w.RequesterRemoved || len(w.BlockedBy) > 0
 		view.ByOwner = strings.HasPrefix(p.RequestedBy, string(domain.RoleOwner))
-		view.Confirm = w.For == "code" && !blocked && mine && v.can("confirm-payout")
-		view.Approve = (mayApprove || mayReject && !own) && !w.RequesterRemoved && v.can("approve-payout")
+		view.Confirm = w.For == "code" && !blocked && mine && v.Can("confirm-payout")
+		view.Approve = (mayApprove || mayReject && !own) && !w.RequesterRemoved && v.Can("approve-payout")
 		view.Several = len(w.Payouts) > 1 && !blocked // blocked payouts are cancelled one by one
-		if view.Confirm && (own || isApprover(v, w)) {
+		if view.Confirm && (own || IsApprover(v, w)) {
 			view.SandboxCode = sandboxCode(v, p.PayoutNo)
 		}
 		if view.Several && view.Confirm {
@@ -209,23 +209,23 @@ func payment(v *visit, no string) (*paymentView, error) {
 			}
 		}
 		view.Linked = strings.HasPrefix(w.Link, "https://")
-		view.Cancel = mine && w.For != "customer" && !view.Approve && v.can("cancel-payout")
+		view.Cancel = mine && w.For != "customer" && !view.Approve && v.Can("cancel-payout")
 		if view.Approve && !hasTypedOrder(w.Over) { // the owner cannot request a payout on such an order
-			view.Less = payLessAddress(v, p.OrderNo, p.PayoutNo)
+			view.Less = PayLessAddress(v, p.OrderNo, p.PayoutNo)
 		}
 	}
-	if p.Status == string(domain.Paid) && !p.Misdirected && !isDisputed(&p) {
-		view.Paid, view.Message = v.at(p.PaidAt), customerMessage(v, &p)
+	if p.Status == string(domain.Paid) && !p.Misdirected && !IsDisputed(&p) {
+		view.Paid, view.Message = v.At(p.PaidAt), CustomerMessage(v, &p)
 	}
 	if !view.Approve {
 		view.Interim = interimMessage(v, &p)
 	}
-	view.PayNext = own && v.open(&payPage) && v.panel == nil
+	view.PayNext = own && v.Open(&PayPage) && v.Panel == nil
 	for _, f := range domain.Each(p.HeldBack) {
-		view.Held = append(view.Held, v.rule(&f))
+		view.Held = append(view.Held, v.Rule(&f))
 	}
-	if now := "payment.now." + p.Status; p.Waiting == nil && len(view.Held) == 0 && hasText(now) {
-		view.Now = v.say(now)
+	if now := "payment.now." + p.Status; p.Waiting == nil && len(view.Held) == 0 && HasText(now) {
+		view.Now = v.Say(now)
 	}
 	if view.Now != "" {
 		noteBackupOutage(v, view)
@@ -234,73 +234,73 @@ func payment(v *visit, no string) (*paymentView, error) {
 	case p.ProviderError != nil && p.ProviderError.Retrying:
 		view.Now = retrying(v, p.ProviderError)
 	case p.Misdirected:
-		view.Now = v.say("payment.now.misdirected")
+		view.Now = v.Say("payment.now.misdirected")
 	case p.InDoubt:
-		view.Now = v.say("payment.now.in_doubt")
-	case view.Now != "" && p.UnpaidSince != nil && slices.Contains(openStates(), p.Status):
-		view.Now = v.say("payment.now.pending")
+		view.Now = v.Say("payment.now.in_doubt")
+	case view.Now != "" && p.UnpaidSince != nil && slices.Contains(OpenStates(), p.Status):
+		view.Now = v.Say("payment.now.pending")
 	}
 	view.Why = failure(v, cmp.Or(p.DecidingRule, p.FailureCode), p.ProviderError)
 	if rule := stoppingRule(v, p.Rejection); rule != "" {
-		view.Now, view.Why = v.say("payment.now.stopped"), rule
+		view.Now, view.Why = v.Say("payment.now.stopped"), rule
 	} else if p.Rejection != "" {
-		view.Why = v.say("payment.rejection", "why", amounts(p.Rejection))
+		view.Why = v.Say("payment.rejection", "why", Amounts(p.Rejection))
 	}
 	view.Steps = []stepDone{
-		{v.say("payment.asked"), v.at(p.RequestedAt), false},
-		{v.say("payment.confirmed"), v.later(p.RequestedAt, p.ConfirmedAt), p.Waiting != nil && p.Waiting.ApprovalPays},
-		{v.say("payment.paid"), v.later(p.RequestedAt, p.PaidAt), false},
+		{v.Say("payment.asked"), v.At(p.RequestedAt), false},
+		{v.Say("payment.confirmed"), v.Later(p.RequestedAt, p.ConfirmedAt), p.Waiting != nil && p.Waiting.ApprovalPays},
+		{v.Say("payment.paid"), v.Later(p.RequestedAt, p.PaidAt), false},
 	}
-	view.Ended = p.Status != string(domain.Paid) && !slices.Contains(openStates(), p.Status)
+	view.Ended = p.Status != string(domain.Paid) && !slices.Contains(OpenStates(), p.Status)
 	if view.Ended {
 		view.Steps = view.Steps[:len(view.Steps)-1]
 	}
 
-	if v.panel != nil {
+	if v.Panel != nil {
 		view.PanelResult, err = panelResultOf(v, &p)
 	}
 	return view, err
 }
 
 // paidElsewhereOn is nil unless something was recorded on the order, perhaps since the request.
-func paidElsewhereOn(v *visit, orderNo string) *orderHistory {
-	if orderNo == "" || !v.can("get-order") {
+func paidElsewhereOn(v *Visit, orderNo string) *orderHistory {
+	if orderNo == "" || !v.Can("get-order") {
 		return nil
 	}
-	order, err := v.merchant.Order(v.Context(), orderNo)
+	order, err := v.Merchant.Order(v.Context(), orderNo)
 	if err != nil || len(order.PaidElsewhere) == 0 { // the ledger checks the order again at the code
 		return nil
 	}
-	return &orderHistory{Elsewhere: elsewhereRows(v, order.PaidElsewhere)}
+	return &orderHistory{Elsewhere: ElsewhereRows(v, order.PaidElsewhere)}
 }
 
 // failure puts into words why a payout was not paid: its provider's error, which may be nil, or else its code.
-func failure(v *visit, code string, e *types.ProviderError) string {
+func failure(v *Visit, code string, e *types.ProviderError) string {
 	switch {
 	case e != nil:
-		return capital(v.lang, railtext.Reason(string(v.lang), e.Cause, e.Code))
+		return Capital(v.Lang, railtext.Reason(string(v.Lang), e.Cause, e.Code))
 	case code == byHand:
-		return v.say("payment.by_hand")
+		return v.Say("payment.by_hand")
 	}
-	return capital(v.lang, explain.Title(v.lang, domain.Rule(code)))
+	return Capital(v.Lang, explain.Title(v.Lang, domain.Rule(code)))
 }
 
 // retrying says what becomes of a payout that its provider refuses.
-func retrying(v *visit, e *types.ProviderError) string {
+func retrying(v *Visit, e *types.ProviderError) string {
 	until := ""
-	if at := v.at(e.RetryUntil); at != nil {
+	if at := v.At(e.RetryUntil); at != nil {
 		until = at.Text
 	}
-	return v.say("payment.now.refused", "until", until)
+	return v.Say("payment.now.refused", "until", until)
 }
 
 // byHand is the code of an outcome that staff entered.
 const byHand = "BY_HAND"
 
 // stoppingRule names the rule that rejected a payout, or returns "" if a person did.
-func stoppingRule(v *visit, rejection string) string {
+func stoppingRule(v *Visit, rejection string) string {
 	if rule := domain.Rule(rejection); slices.Contains(domain.Rules(), rule) {
-		return capital(v.lang, explain.Title(v.lang, rule))
+		return Capital(v.Lang, explain.Title(v.Lang, rule))
 	}
 	return ""
 }

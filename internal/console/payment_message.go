@@ -10,33 +10,33 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// customerMessage tells a customer of a paid payout, or one that waits for them, in words to paste into a chat.
-func customerMessage(v *visit, p *types.Payout) string {
+// CustomerMessage tells a customer of a paid payout, or one that waits for them, in words to paste into a chat.
+func CustomerMessage(v *Visit, p *types.Payout) string {
 	account := ""
 	if strings.Contains(p.Payee, ":") { // not erased
-		account = accountText(v.lang, p.Payee)
+		account = AccountText(v.Lang, p.Payee)
 	}
-	name, at, sentence := "payment.message", v.at(p.PaidAt), ""
+	name, at, sentence := "payment.message", v.At(p.PaidAt), ""
 	if p.Waiting != nil {
-		name, at = "payment.message.claim", v.at(p.Waiting.Until)
+		name, at = "payment.message.claim", v.At(p.Waiting.Until)
 	} else if p.Promise != nil && p.Promise.Received != p.Money { // they have more than this, or paid some back
-		sentence = promiseSentence(v, p, promise.Wording{ToCustomer: true})
+		sentence = PromiseSentence(v, p, promise.Wording{ToCustomer: true})
 	}
-	reason := explain.ReasonLabel(v.lang, p.Reason, p.ReasonLabel)
+	reason := explain.ReasonLabel(v.Lang, p.Reason, p.ReasonLabel)
 	if p.Entry == "recovery" { // its time is that of the booking, and its reason may be unknown
 		at, reason = nil, ""
 	}
-	money, _ := showMoney(p.Money) // the API wrote it
-	message := v.say(name, "shop", cmp.Or(v.about.Profile.Name, v.merchant.ID()), "money", money, "order", p.OrderNo, "sentence", sentence,
-		"reason", reason, "account", account, "time", cmp.Or(at, &moment{}).Text, "no", p.PayoutNo)
-	if isTestPayout(p) {
-		return v.say("payment.message.test", "message", message)
+	money, _ := ShowMoney(p.Money) // the API wrote it
+	message := v.Say(name, "shop", cmp.Or(v.About.Profile.Name, v.Merchant.ID()), "money", money, "order", p.OrderNo, "sentence", sentence,
+		"reason", reason, "account", account, "time", cmp.Or(at, &Moment{}).Text, "no", p.PayoutNo)
+	if IsTestPayout(p) {
+		return v.Say("payment.message.test", "message", message)
 	}
 	return message
 }
 
 // interimMessage tells a customer of a payout that waits or has failed. It is "" where nobody knows what they have.
-func interimMessage(v *visit, p *types.Payout) string {
+func interimMessage(v *Visit, p *types.Payout) string {
 	var name string
 	switch domain.PayoutState(p.Status) {
 	case domain.AwaitingApproval:
@@ -53,22 +53,22 @@ func interimMessage(v *visit, p *types.Payout) string {
 	if name == "" {
 		return ""
 	}
-	money, _ := showMoney(p.Money) // the API wrote it
-	message := v.say(name, "shop", cmp.Or(v.about.Profile.Name, v.merchant.ID()), "money", money, "order", p.OrderNo)
-	if isTestPayout(p) {
-		return v.say("payment.message.test", "message", message)
+	money, _ := ShowMoney(p.Money) // the API wrote it
+	message := v.Say(name, "shop", cmp.Or(v.About.Profile.Name, v.Merchant.ID()), "money", money, "order", p.OrderNo)
+	if IsTestPayout(p) {
+		return v.Say("payment.message.test", "message", message)
 	}
 	return message
 }
 
-// promiseSentence says what a payout's customer was promised and has received. It is "" for a refused request.
-func promiseSentence(v *visit, p *types.Payout, w promise.Wording) string {
+// PromiseSentence says what a payout's customer was promised and has received. It is "" for a refused request.
+func PromiseSentence(v *Visit, p *types.Payout, w promise.Wording) string {
 	if p.Promise == nil {
 		return ""
 	}
-	w.Lang, w.Zone = string(v.lang), v.zone
+	w.Lang, w.Zone = string(v.Lang), v.Zone
 	w.Money = func(m types.Money) string {
-		text, _ := showMoney(m) // the API wrote it
+		text, _ := ShowMoney(m) // the API wrote it
 		return text
 	}
 	return promise.Brief(*p.Promise, w)

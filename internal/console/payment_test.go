@@ -18,27 +18,27 @@ import (
 // A code that was typed wrong too often counts no more: the page asks for none, and offers a new one.
 func TestSpentCode(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	b := s.as(apitest.Agent)
-	asked := b.post("/console/pay", "key", "one", "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
-	code, err := s.Code(t.Context(), strings.TrimPrefix(asked.at, "/console/records/"))
+	s := NewSite(t)
+	b := s.BrowserAs(apitest.Agent)
+	asked := b.Post("/console/pay", "key", "one", "merchant", "m1", "order", "o1", "amount", "12.30", "reason", "shipping", "do", "ask")
+	code, err := s.Code(t.Context(), strings.TrimPrefix(asked.At, "/console/records/"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if page := b.get(asked.at); !strings.Contains(page.html, `name="code"`) || !strings.Contains(page.html, english("payment.until")) {
-		t.Fatalf("no code is asked for: %s", page.html)
+	if page := b.Get(asked.At); !strings.Contains(page.HTML, `name="code"`) || !strings.Contains(page.HTML, English("payment.until")) {
+		t.Fatalf("no code is asked for: %s", page.HTML)
 	}
-	if page := b.get(asked.at); page.status != http.StatusOK || strings.Contains(page.html, heading("column.confirm_method")) {
-		t.Errorf("it is said to be confirmed: %d, %s", page.status, page.html)
+	if page := b.Get(asked.At); page.Status != http.StatusOK || strings.Contains(page.HTML, Heading("column.confirm_method")) {
+		t.Errorf("it is said to be confirmed: %d, %s", page.Status, page.HTML)
 	}
 	wrong := string('0'+(code[0]-'0'+1)%10) + code[1:]
 	for try := range 5 {
-		b.post(asked.at, "key", "wrong"+string(rune('0'+try)), "merchant", "m1", "do", "confirm", "code", wrong)
+		b.Post(asked.At, "key", "wrong"+string(rune('0'+try)), "merchant", "m1", "do", "confirm", "code", wrong)
 	}
-	page := b.get(asked.at)
-	for text, want := range map[string]bool{`name="code"`: false, english("payment.until"): false, fragment("refusal.SMS_LOCKED.what"): true, `class="main" name="do" value="resend"`: true} {
-		if strings.Contains(page.html, text) != want {
-			t.Errorf("%q is there: %v: %s", text, !want, page.html)
+	page := b.Get(asked.At)
+	for text, want := range map[string]bool{`name="code"`: false, English("payment.until"): false, Fragment("refusal.SMS_LOCKED.what"): true, `class="main" name="do" value="resend"`: true} {
+		if strings.Contains(page.HTML, text) != want {
+			t.Errorf("%q is there: %v: %s", text, !want, page.HTML)
 		}
 	}
 }
@@ -51,7 +51,7 @@ func TestStatesExplained(t *testing.T) {
 	}
 	t.Parallel()
 	var as atomic.Pointer[types.Payout] // what the API says of it
-	s := newSiteWith(t, nil, func(o *Options) {
+	s := NewSiteWith(t, nil, func(o *Options) {
 		served := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			is := as.Load()
@@ -75,22 +75,22 @@ func TestStatesExplained(t *testing.T) {
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	no := s.pay("o1", "12.30")
-	b := s.as(apitest.Agent)
+	no := s.Pay("o1", "12.30")
+	b := s.BrowserAs(apitest.Agent)
 	for _, lang := range explain.Langs() {
-		b.lang = string(lang)
+		b.Lang = string(lang)
 		for _, state := range []domain.PayoutState{
 			domain.Authorized, domain.Submitted, domain.Unknown, domain.Failed, domain.Cancelled, domain.Expired, domain.Rejected, domain.Returned,
 		} {
 			as.Store(&types.Payout{PayoutNo: no, Status: string(state)})
-			if page := b.get("/console/records/" + no); !strings.Contains(page.html, "<p>"+say(lang, "payment.now."+string(state))+"</p>") {
-				t.Errorf("%s: %s is not explained: %s", lang, state, page.html)
+			if page := b.Get("/console/records/" + no); !strings.Contains(page.HTML, "<p>"+Say(lang, "payment.now."+string(state))+"</p>") {
+				t.Errorf("%s: %s is not explained: %s", lang, state, page.HTML)
 			}
 		}
 		as.Store(&types.Payout{PayoutNo: no, Status: string(domain.Authorized), HeldBack: &[]types.Failure{{Rule: "ARREARS_OUTSTANDING", What: "m1 owes CNY 5.00"}}})
-		if page := b.get("/console/records/" + no); !strings.Contains(page.html, say(lang, "payment.held")) || !strings.Contains(page.html, "M1 owes ¥5.00") && !strings.Contains(page.html, "m1 owes ¥5.00") ||
-			strings.Contains(page.html, say(lang, "payment.now.AUTHORIZED")) {
-			t.Errorf("%s: it does not say what holds it back: %s", lang, page.html)
+		if page := b.Get("/console/records/" + no); !strings.Contains(page.HTML, Say(lang, "payment.held")) || !strings.Contains(page.HTML, "M1 owes ¥5.00") && !strings.Contains(page.HTML, "m1 owes ¥5.00") ||
+			strings.Contains(page.HTML, Say(lang, "payment.now.AUTHORIZED")) {
+			t.Errorf("%s: it does not say what holds it back: %s", lang, page.HTML)
 		}
 	}
 }

@@ -14,23 +14,23 @@ import (
 	"github.com/amends-ledger/amends/internal/text/qr"
 )
 
-const peoplePath = "/platform/people"
+const PeoplePath = "/platform/people"
 
 // peopleHandler lists every login, and invites owners and the platform's own staff.
-var peopleHandler = handler{
-	of: &peoplePage, actions: []string{"invite", "renew", "reset", "remove"},
-	get:  showPeople,
-	post: func(v *visit) (any, error) { return orShow(v, showPeople)(actOnPeople(v)) },
+var peopleHandler = Handler{
+	Of: &PeoplePage, Actions: []string{"invite", "renew", "reset", "remove"},
+	Get:  showPeople,
+	Post: func(v *Visit) (any, error) { return OrShow(v, showPeople)(actOnPeople(v)) },
 }
 
-// credentialsShown is the size of a page of logins or tokens.
-const credentialsShown = 50
+// CredentialsShown is the size of a page of logins or tokens.
+const CredentialsShown = 50
 
 type peopleView struct {
-	Form    *form
+	Form    *Form
 	Search  string
 	Members []memberRow
-	Pager   *pager
+	Pager   *Pager
 	Roles   []string // that can be invited
 }
 
@@ -38,22 +38,22 @@ type memberRow struct {
 	types.Member
 	Shop    string // the merchant's name
 	Value   string // see roleValue
-	Invited *moment
+	Invited *Moment
 	Given   domain.Credential
 	Last    bool // the only administrator, who cannot be removed
 }
 
-func newMemberRow(v *visit, m types.Member) memberRow {
+func newMemberRow(v *Visit, m types.Member) memberRow {
 	given, _ := domain.ParseCredential(m.Credential)
-	return memberRow{Member: m, Shop: merchantName(v, m.Merchant), Given: given, Value: roleValue(m.Membership), Invited: v.at(m.InvitedUntil)}
+	return memberRow{Member: m, Shop: MerchantName(v, m.Merchant), Given: given, Value: RoleValue(m.Membership), Invited: v.At(m.InvitedUntil)}
 }
 
-// merchantName is the name of a merchant that the page knows, and otherwise its ID.
-func merchantName(v *visit, id string) string {
-	if id != "" && id == v.merchant.ID() && v.about.Profile.Name != "" {
-		return v.about.Profile.Name
+// MerchantName is the name of a merchant that the page knows, and otherwise its ID.
+func MerchantName(v *Visit, id string) string {
+	if id != "" && id == v.Merchant.ID() && v.About.Profile.Name != "" {
+		return v.About.Profile.Name
 	}
-	for _, shop := range v.shops {
+	for _, shop := range v.Shops {
 		if shop.Merchant == id && shop.Name != "" {
 			return shop.Name
 		}
@@ -61,23 +61,23 @@ func merchantName(v *visit, id string) string {
 	return id
 }
 
-// pageOf cuts the requested page out of a list that the API returns whole.
-func pageOf[T any](v *visit, all []T) ([]T, *pager) {
-	first, _ := strconv.Atoi(v.URL.Query().Get(cursorParameter)) // anything else is the first page
+// PageOf cuts the requested page out of a list that the API returns whole.
+func PageOf[T any](v *Visit, all []T) ([]T, *Pager) {
+	first, _ := strconv.Atoi(v.URL.Query().Get(CursorParameter)) // anything else is the first page
 	all = all[min(max(first, 0), len(all)):]
-	if len(all) > credentialsShown {
-		return all[:credentialsShown], v.newPager(strconv.Itoa(max(first, 0) + credentialsShown))
+	if len(all) > CredentialsShown {
+		return all[:CredentialsShown], v.NewPager(strconv.Itoa(max(first, 0) + CredentialsShown))
 	}
-	return all, v.newPager("")
+	return all, v.NewPager("")
 }
 
-func showPeople(v *visit) (any, error) {
-	list, err := v.api.Members(v.Context())
+func showPeople(v *Visit) (any, error) {
+	list, err := v.API.Members(v.Context())
 	if err != nil {
 		return nil, err
 	}
 	view := &peopleView{
-		Form: v.newForm(), Search: strings.TrimSpace(v.URL.Query().Get("find")),
+		Form: v.NewForm(), Search: strings.TrimSpace(v.URL.Query().Get("find")),
 		Roles: []string{string(domain.RoleOwner), string(domain.RoleFinance), string(domain.RoleAuditor), string(domain.RoleViewer), string(domain.RolePlatform)},
 	}
 	admins := 0
@@ -89,7 +89,7 @@ func showPeople(v *visit) (any, error) {
 	members := slices.DeleteFunc(list.Members, func(m types.Member) bool {
 		return !strings.Contains(strings.ToLower(m.Merchant+"\n"+m.Account+"\n"+m.User), strings.ToLower(view.Search))
 	})
-	members, view.Pager = pageOf(v, members)
+	members, view.Pager = PageOf(v, members)
 	for _, m := range members {
 		row := newMemberRow(v, m)
 		row.Last = admins == 1 && isAdministrator(m)
@@ -102,135 +102,137 @@ func isAdministrator(m types.Member) bool {
 	return m.Role == string(domain.RolePlatform) && m.User != ""
 }
 
-func actOnPeople(v *visit) (any, error) {
-	const back = Root + peoplePath
-	switch v.action() {
+func actOnPeople(v *Visit) (any, error) {
+	const back = Root + PeoplePath
+	switch v.Action() {
 	case "invite":
 		m := typedMembership(v)
 		if m.Role == string(domain.RoleOwner) && m.Merchant == "" {
-			return nil, v.wrongField("of", "people.merchant.needed")
+			return nil, v.WrongField("of", "people.merchant.needed")
 		}
 		if m.Role == string(domain.RolePlatform) && m.Merchant != "" {
-			return nil, v.wrongField("of", "people.merchant.none")
+			return nil, v.WrongField("of", "people.merchant.none")
 		}
-		result, err := invite(v, m, back)
+		result, err := Invite(v, m, back)
 		return result, membershipError(v, m, err)
 	case "renew":
-		return invite(v, roleIn(v.PostFormValue("member")), back)
+		return Invite(v, RoleIn(v.PostFormValue("member")), back)
 	case "reset":
-		link, err := v.api.ResetPassword(v.Context(), v.PostFormValue("user"))
+		link, err := v.API.ResetPassword(v.Context(), v.PostFormValue("user"))
 		if err != nil {
 			return nil, err
 		}
-		return showLink(v, link, back)
+		return ShowLink(v, link, back)
 	}
-	return removeMember(v, roleIn(v.PostFormValue("member")), back)
+	return removeMember(v, RoleIn(v.PostFormValue("member")), back)
 }
 
 // typedMembership reads the template "membership".
-func typedMembership(v *visit) types.Membership {
+func typedMembership(v *Visit) types.Membership {
 	return types.Membership{Role: v.PostFormValue("role"), Merchant: strings.TrimSpace(v.PostFormValue("of")), Account: strings.TrimSpace(v.PostFormValue("account"))}
 }
 
 // membershipError says which merchant or account of a role does not exist.
-func membershipError(v *visit, m types.Membership, err error) error {
-	switch unknown := m.Account != "" && rejectsField(err, "account"); {
-	case problemCode(err) == "NOT_FOUND":
-		return v.wrongField("of", "choose.unknown", "merchant", m.Merchant)
+func membershipError(v *Visit, m types.Membership, err error) error {
+	switch unknown := m.Account != "" && RejectsField(err, "account"); {
+	case ProblemCode(err) == "NOT_FOUND":
+		return v.WrongField("of", "choose.unknown", "merchant", m.Merchant)
 	case unknown && m.Role == string(domain.RoleAgent):
-		return v.wrongField("account", "people.agent.unknown", "merchant", m.Merchant, "account", m.Account)
+		return v.WrongField("account", "people.agent.unknown", "merchant", m.Merchant, "account", m.Account)
 	case unknown && m.Role == string(domain.RoleOwner):
-		return v.wrongField("account", "people.owner.unknown", "merchant", m.Merchant, "account", m.Account)
+		return v.WrongField("account", "people.owner.unknown", "merchant", m.Merchant, "account", m.Account)
 	}
 	return err
 }
 
-// invite creates a link for a role and shows it.
-func invite(v *visit, m types.Membership, back string) (any, error) {
+// Invite creates a link for a role and shows it.
+func Invite(v *Visit, m types.Membership, back string) (any, error) {
 	if err := confirmNewOwner(v, m); err != nil {
 		return nil, err
 	}
-	invite := v.api.InviteMember
+	invite := v.API.InviteMember
 	if m.Merchant != "" {
-		invite = v.api.Merchant(m.Merchant).InviteMember
+		invite = v.API.Merchant(m.Merchant).InviteMember
 	}
 	link, err := invite(v.Context(), types.MemberInvite{Role: m.Role, Account: m.Account})
 	if err != nil {
 		return nil, err
 	}
-	return showLink(v, link, back)
+	return ShowLink(v, link, back)
 }
 
-func removeMember(v *visit, m types.Membership, back string) (any, error) {
-	if err := v.confirm(confirmation{Action: "remove_login", Facts: factsOf(v, m), Remaining: remainingOf(v, m), Danger: true}); err != nil {
+func removeMember(v *Visit, m types.Membership, back string) (any, error) {
+	if err := v.Confirm(Confirmation{Action: "remove_login", Facts: FactsOf(v, m), Remaining: RemainingOf(v, m), Danger: true}); err != nil {
 		return nil, err
 	}
-	remove := v.api.RemoveMember
+	remove := v.API.RemoveMember
 	if m.Merchant != "" {
-		remove = v.api.Merchant(m.Merchant).RemoveMember
+		remove = v.API.Merchant(m.Merchant).RemoveMember
 	}
-	if err := remove(v.Context(), m.Role, m.Account); err != nil && problemCode(err) != "NOT_FOUND" { // confirming twice acts once
+	if err := remove(v.Context(), m.Role, m.Account); err != nil && ProblemCode(err) != "NOT_FOUND" { // confirming twice acts once
 		return nil, err
 	}
-	return v.goTo(back)
+	return v.GoTo(back)
 }
 
-// remainingOf lists what would outlast a role.
-func remainingOf(v *visit, m types.Membership) []types.Remaining {
-	if !v.can("list-members") { // the server stores no logins
+// RemainingOf lists what would outlast a role.
+func RemainingOf(v *Visit, m types.Membership) []types.Remaining {
+	if !v.Can("list-members") { // the server stores no logins
 		return nil
 	}
-	api := cmp.Or(v.administrator, v.api)
+	api := cmp.Or(v.Administrator, v.API)
 	list := api.Members
 	if m.Merchant != "" {
 		list = api.Merchant(m.Merchant).Members
 	}
 	all, err := list(v.Context(), client.Leaving(m.Role+"/"+m.Account))
-	return orUnknown(v, all.Remaining, err)
+	return OrUnknown(v, all.Remaining, err)
 }
 
-// orUnknown lets a removal go on if what remains cannot be listed.
-func orUnknown(v *visit, left []types.Remaining, err error) []types.Remaining {
+// OrUnknown lets a removal go on if what remains cannot be listed.
+func OrUnknown(v *Visit, left []types.Remaining, err error) []types.Remaining {
 	if err != nil {
-		return []types.Remaining{{Note: v.say("remaining.unknown")}}
+		return []types.Remaining{{Note: v.Say("remaining.unknown")}}
 	}
 	return left
 }
 
-func factsOf(v *visit, m types.Membership) []keyValue {
+// FactsOf describes a role for a confirmation.
+func FactsOf(v *Visit, m types.Membership) []KeyValue {
 	shop := m.Merchant
 	if shop != "" {
-		shop, _ = merchantProfiles{}.visit(v, shop)
+		shop, _ = MerchantProfiles{}.Visit(v, shop)
 	}
-	return []keyValue{{v.say("people.role"), capital(v.lang, v.label("role", m.Role))}, {v.say("team.id"), m.Account}, v.fact("merchant", shop)}
+	return []KeyValue{{Key: v.Say("people.role"), Value: Capital(v.Lang, v.Label("role", m.Role))}, {Key: v.Say("team.id"), Value: m.Account}, v.Fact("merchant", shop)}
 }
 
-// secretView shows a link or token in the response to the form that created it. It is not stored,
+// SecretView shows a link or token in the response to the form that created it. It is not stored,
 // so no redirect could show it.
-type secretView struct {
+type SecretView struct {
 	Kind    string // names its messages: secret.KIND.title and secret.KIND.help
 	Secret  string
 	QR      template.URL
-	Facts   []keyValue
-	Expires *moment
+	Facts   []KeyValue
+	Expires *Moment
 	Back    string
 	Notes   []string
 }
 
-func (s *secretView) title(v *visit) string { return v.say("secret." + s.Kind + ".title") }
+func (s *SecretView) PageTitle(v *Visit) string { return v.Say("secret." + s.Kind + ".title") }
 
-func showLink(v *visit, link types.Invitation, back string) (_ any, err error) {
-	view := &secretView{Kind: "reset", Secret: originOf(v.Request) + link.Path, Facts: []keyValue{{v.say("login.name"), link.User}}, Expires: v.at(&link.ExpiresAt), Back: back}
+// ShowLink answers with the page that shows an invitation's link once.
+func ShowLink(v *Visit, link types.Invitation, back string) (_ any, err error) {
+	view := &SecretView{Kind: "reset", Secret: OriginOf(v.Request) + link.Path, Facts: []KeyValue{{Key: v.Say("login.name"), Value: link.User}}, Expires: v.At(&link.ExpiresAt), Back: back}
 	if link.Grants != nil {
-		view.Kind, view.Facts = "invitation", factsOf(v, *link.Grants)
+		view.Kind, view.Facts = "invitation", FactsOf(v, *link.Grants)
 		view.Notes = domain.Each(link.Notes)
 	}
 	if link.Administrator {
-		view.Facts[0].Value += " · " + v.say("people.administrator")
+		view.Facts[0].Value += " · " + v.Say("people.administrator")
 	}
 	if view.QR, err = qr.DataURL(view.Secret); err != nil {
 		return nil, err
 	}
-	v.show(http.StatusOK, "secret", view, nil)
-	return answered{}, nil
+	v.Show(http.StatusOK, "secret", view, nil)
+	return Answered{}, nil
 }

@@ -25,38 +25,38 @@ func TestNothingCoversThePayButton(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	s := newSite(t)
-	s.pay("o1", "12.30") // its link makes the page longer
-	waiting := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"})
-	b := newChrome(t, s).tab(look{phone, "en", false, true})
-	b.as("agent")
+	s := NewSite(t)
+	s.Pay("o1", "12.30") // its link makes the page longer
+	waiting := s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"})
+	b := NewChrome(t, s).Tab(Look{Width: Phone, Lang: "en", Dark: false, Script: true})
+	b.As("agent")
 	check := func(when, button string) {
 		t.Helper()
-		if hits := ask[[]string](b, fmt.Sprintf(covering, button)); len(hits) > 0 {
-			b.picture("covered")
-			t.Errorf("%s in %s: a tap hits %q", when, b.look.lang, hits)
+		if hits := Ask[[]string](b, fmt.Sprintf(covering, button)); len(hits) > 0 {
+			b.Picture("covered")
+			t.Errorf("%s in %s: a tap hits %q", when, b.Look.Lang, hits)
 		}
 	}
 	for _, lang := range explain.Langs() {
-		b.turn(look{phone, string(lang), false, true})
-		b.open("/console/pay?order=o1")
-		b.fill("amount", "150")
-		b.choose(`.chips label`)
-		b.has(".judged.wait")
-		ask[bool](b, `scrollTo(0, 0) === undefined`)
+		b.Turn(Look{Width: Phone, Lang: string(lang), Dark: false, Script: true})
+		b.Open("/console/pay?order=o1")
+		b.Fill("amount", "150")
+		b.Choose(`.chips label`)
+		b.Has(".judged.wait")
+		Ask[bool](b, `scrollTo(0, 0) === undefined`)
 		check("at the top of the page", "ask")
-		ask[bool](b, `scrollTo(0, document.body.scrollHeight) === undefined`)
-		if !ask[bool](b, `document.querySelector('.chips').getBoundingClientRect().bottom <= document.querySelector('.submit').getBoundingClientRect().top`) {
+		Ask[bool](b, `scrollTo(0, document.body.scrollHeight) === undefined`)
+		if !Ask[bool](b, `document.querySelector('.chips').getBoundingClientRect().bottom <= document.querySelector('.submit').getBoundingClientRect().top`) {
 			t.Errorf("in %s the button covers a reason", lang)
 		}
-		if got := ask[string](b, `document.querySelector('.send .main').textContent`); got != say(lang, "pay.go.approval") {
+		if got := Ask[string](b, `document.querySelector('.send .main').textContent`); got != Say(lang, "pay.go.approval") {
 			t.Errorf("in %s the button for an approval says %q", lang, got)
 		}
-		ask[bool](b, `document.querySelector('.send').scrollIntoView({block: 'nearest'}) === undefined`)
+		Ask[bool](b, `document.querySelector('.send').scrollIntoView({block: 'nearest'}) === undefined`)
 		check("with the result of the check", "ask")
-		b.fill("amount", "x") // the result for 150 must not stay
-		b.has(".judged.no")
-		b.open("/console/records/" + waiting.PayoutNo)
+		b.Fill("amount", "x") // the result for 150 must not stay
+		b.Has(".judged.no")
+		b.Open("/console/records/" + waiting.PayoutNo)
 		check("at the code", "confirm")
 	}
 }
@@ -66,24 +66,24 @@ func TestCountdownAndCopy(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	s := newSite(t)
-	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"})
+	s := NewSite(t)
+	p := s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"})
 	at := p.Waiting.ResendAt
 	if at == nil || !at.Equal(p.RequestedAt.Add(time.Minute)) {
 		t.Fatalf("requested at %v, resend at %v", p.RequestedAt, at)
 	}
-	s.setClock(at.Add(-time.Hour))
-	b := newChrome(t, s).tab(look{phone, "en", false, true})
-	b.as("agent")
-	b.open("/console/records/" + p.PayoutNo)
-	b.has(`button[value="resend"]:disabled`)
+	s.SetClock(at.Add(-time.Hour))
+	b := NewChrome(t, s).Tab(Look{Width: Phone, Lang: "en", Dark: false, Script: true})
+	b.As("agent")
+	b.Open("/console/records/" + p.PayoutNo)
+	b.Has(`button[value="resend"]:disabled`)
 
-	ask[bool](b, `!!(navigator.clipboard.writeText = async (text) => { window.copied = text; })`)
-	b.choose("#details summary")
-	b.choose("#record .copy button")
-	b.await("the copied number", func() bool { return ask[string](b, `window.copied ?? ''`) == p.PayoutNo })
+	Ask[bool](b, `!!(navigator.clipboard.writeText = async (text) => { window.copied = text; })`)
+	b.Choose("#details summary")
+	b.Choose("#record .copy button")
+	b.Await("the copied number", func() bool { return Ask[string](b, `window.copied ?? ''`) == p.PayoutNo })
 
 	// Each reading is two hours later, because a live refresh starts the countdown again.
-	ask[bool](b, `(() => { let now = Date.now(); Date.now = () => now += 2 * 3600e3; return true; })()`)
-	b.has(`button[value="resend"]:enabled`)
+	Ask[bool](b, `(() => { let now = Date.now(); Date.now = () => now += 2 * 3600e3; return true; })()`)
+	b.Has(`button[value="resend"]:enabled`)
 }

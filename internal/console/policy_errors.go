@@ -12,8 +12,8 @@ import (
 
 // policyError describes a validation error in a policy document. The parser's messages are
 // in English, so other languages get the line, the key and the values that the key accepts.
-func policyError(v *visit, m policy.Mistake) string {
-	if v.lang == explain.English {
+func policyError(v *Visit, m policy.Mistake) string {
+	if v.Lang == explain.English {
 		return strings.TrimPrefix(m.String(), ":")
 	}
 	key := m.What // a message about a value starts with its key
@@ -22,24 +22,24 @@ func policyError(v *visit, m policy.Mistake) string {
 	}
 	expected := expectedValue(v, key)
 	if expected == "" {
-		return v.say("policy.invalid.line", "line", m.Line)
+		return v.Say("policy.invalid.line", "line", m.Line)
 	}
-	return v.say("policy.invalid", "line", m.Line, "key", key, "expected", expected)
+	return v.Say("policy.invalid", "line", m.Line, "key", key, "expected", expected)
 }
 
 // expectedValue describes the valid values of a policy key; "" for an unknown key.
-func expectedValue(v *visit, key string) string {
+func expectedValue(v *Visit, key string) string {
 	switch key {
 	case "name":
-		return v.say("policy.expected.text")
+		return v.Say("policy.expected.text")
 	case "currency":
-		return v.say("problem.field.currency")
+		return v.Say("problem.field.currency")
 	case "payee_not_on_order":
-		return v.say("policy.expected.choice", "choices", strings.Join(domain.PayeeModes(), ", "))
+		return v.Say("policy.expected.choice", "choices", strings.Join(domain.PayeeModes(), ", "))
 	case "owner_self_approval":
-		return v.say("policy.expected.choice", "choices", strings.Join(domain.SelfApprovalModes(), ", "))
+		return v.Say("policy.expected.choice", "choices", strings.Join(domain.SelfApprovalModes(), ", "))
 	case "payee_source":
-		return v.say("policy.expected.choice", "choices", strings.Join(domain.PayeeSources(), ", "))
+		return v.Say("policy.expected.choice", "choices", strings.Join(domain.PayeeSources(), ", "))
 	}
 	keys := policy.Keys()
 	i := slices.IndexFunc(keys, func(k policy.Key) bool { return k.Name == key })
@@ -49,17 +49,17 @@ func expectedValue(v *visit, key string) string {
 	switch k := keys[i]; k.Kind() {
 	case policy.Count:
 		least, most := k.Range()
-		return v.say("policy.expected.count", "least", least, "most", most)
+		return v.Say("policy.expected.count", "least", least, "most", most)
 	case policy.Rules:
 		var rules []string
 		for _, r := range domain.Overridable {
 			rules = append(rules, string(r))
 		}
-		return v.say("policy.expected.rules", "choices", strings.Join(rules, ", "))
+		return v.Say("policy.expected.rules", "choices", strings.Join(rules, ", "))
 	case policy.Labels:
 		example, _, _ := strings.Cut(strings.Trim(k.Example, "{}"), ",")
-		return v.say("policy.expected.labels", "example", cmp.Or(example, "other: "+v.label(explain.Reason, "other")))
+		return v.Say("policy.expected.labels", "example", cmp.Or(example, "other: "+v.Label(explain.Reason, "other")))
 	default:
-		return v.say("policy.expected." + string(k.Kind()))
+		return v.Say("policy.expected." + string(k.Kind()))
 	}
 }

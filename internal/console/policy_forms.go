@@ -11,14 +11,14 @@ import (
 )
 
 // policyEdits are the forms of a policy's page, by action. Each changes only its own keys.
-var policyEdits = map[string]func(*visit, *domain.Policy) error{
+var policyEdits = map[string]func(*Visit, *domain.Policy) error{
 	"limits": setLimits, "reasons": setReasons, "payee": setPayeeSource, "eligibility": setEligibility,
 }
 
 // policyForms are their values, from the policy's latest version.
 type policyForms struct {
 	*domain.Policy
-	Form     *form
+	Form     *Form
 	Limits   *limitsForm
 	Reasons  []reasonField
 	Standing []standingField
@@ -48,18 +48,18 @@ func (s standingField) Value() string {
 	return ""
 }
 
-func newPolicyForms(v *visit, p *domain.Policy) *policyForms {
-	sources := setMember(domain.PayeeSources(), linksByPlatform, !v.oneShop() || sourceOf(p) == linksByPlatform)
-	return &policyForms{p, v.newForm(), newLimitsForm(v, p), reasonFields(v, p), standingFields(p), sources, sourceOf(p)}
+func newPolicyForms(v *Visit, p *domain.Policy) *policyForms {
+	sources := SetMember(domain.PayeeSources(), linksByPlatform, !v.OneShop() || sourceOf(p) == linksByPlatform)
+	return &policyForms{p, v.NewForm(), newLimitsForm(v, p), reasonFields(v, p), standingFields(p), sources, sourceOf(p)}
 }
 
 // editPolicy publishes the next version of a policy, after a confirmation of the changes, and returns to the page.
-func editPolicy(v *visit, name string, change func(*visit, *domain.Policy) error) (any, error) {
-	latest, err := v.api.Policy(v.Context(), name)
+func editPolicy(v *Visit, name string, change func(*Visit, *domain.Policy) error) (any, error) {
+	latest, err := v.API.Policy(v.Context(), name)
 	if err != nil {
 		return nil, err
 	}
-	p, err := policyIn(&latest)
+	p, err := PolicyIn(&latest)
 	if err == nil {
 		err = applyEdit(v, &p, change)
 	}
@@ -74,33 +74,33 @@ func editPolicy(v *visit, name string, change func(*visit, *domain.Policy) error
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(v.URL.EscapedPath())
+	return v.GoTo(v.URL.EscapedPath())
 }
 
 // applyEdit makes the changes of the submitted form in p.
-func applyEdit(v *visit, p *domain.Policy, change func(*visit, *domain.Policy) error) (err error) {
-	var e *edit
-	if v.action() == "limits" { // an agent's page has only the limits below its quota, which vary
-		e, err = v.editIn("limits", newLimitsForm(v, p))
+func applyEdit(v *Visit, p *domain.Policy, change func(*Visit, *domain.Policy) error) (err error) {
+	var e *Edit
+	if v.Action() == "limits" { // an agent's page has only the limits below its quota, which vary
+		e, err = v.EditIn("limits", newLimitsForm(v, p))
 	} else {
-		e, err = v.edit()
+		e, err = v.Edit()
 	}
 	if err != nil {
 		return err
 	}
-	return change(e.form, p)
+	return change(e.Form, p)
 }
 
-// distinct joins lists, and keeps the first of equal codes.
-func distinct(lists ...[]string) (all []string) {
+// Distinct joins lists, and keeps the first of equal codes.
+func Distinct(lists ...[]string) (all []string) {
 	for _, code := range slices.Concat(lists...) {
-		all = setMember(all, code, true)
+		all = SetMember(all, code, true)
 	}
 	return all
 }
 
-// setMember adds a code to a list or removes it, and keeps the order of the others.
-func setMember[T comparable](list []T, code T, member bool) []T {
+// SetMember adds a code to a list or removes it, and keeps the order of the others.
+func SetMember[T comparable](list []T, code T, member bool) []T {
 	switch {
 	case !member:
 		return slices.DeleteFunc(list, func(c T) bool { return c == code })
@@ -110,28 +110,28 @@ func setMember[T comparable](list []T, code T, member bool) []T {
 	return append(list, code)
 }
 
-func reasonFields(v *visit, p *domain.Policy) (all []reasonField) {
-	for _, code := range distinct(p.ReasonsAllowed, importer.Reasons, slices.Sorted(maps.Keys(p.ReasonLabels)), p.ReasonsDenied) {
+func reasonFields(v *Visit, p *domain.Policy) (all []reasonField) {
+	for _, code := range Distinct(p.ReasonsAllowed, importer.Reasons, slices.Sorted(maps.Keys(p.ReasonLabels)), p.ReasonsDenied) {
 		allowed := (len(p.ReasonsAllowed) == 0 || slices.Contains(p.ReasonsAllowed, code)) && !slices.Contains(p.ReasonsDenied, code)
-		all = append(all, reasonField{code, capital(v.lang, explain.ReasonLabel(v.lang, code, p.ReasonLabels[code])), allowed})
+		all = append(all, reasonField{code, Capital(v.Lang, explain.ReasonLabel(v.Lang, code, p.ReasonLabels[code])), allowed})
 	}
 	return all
 }
 
 // setReasons renames reasons, turns them on and off, and adds one. A reason that is off keeps its
 // label, and stays in the form.
-func setReasons(v *visit, p *domain.Policy) error {
+func setReasons(v *Visit, p *domain.Policy) error {
 	fields, allowed, listed := reasonFields(v, p), v.PostForm["reason"], len(p.ReasonsAllowed) > 0
 	if p.ReasonLabels == nil {
 		p.ReasonLabels = map[string]string{}
 	}
-	added := "custom_" + hashOf(v.PostFormValue("key"))[:6] // the same if the form is sent again
-	if v.text("new_reason") != "" {
+	added := "custom_" + HashOf(v.PostFormValue("key"))[:6] // the same if the form is sent again
+	if v.Text("new_reason") != "" {
 		fields = append(slices.DeleteFunc(fields, func(f reasonField) bool { return f.Code == added }), reasonField{Code: added})
 		allowed = append(slices.Clip(allowed), added)
 	}
 	if !slices.ContainsFunc(fields, func(f reasonField) bool { return slices.Contains(allowed, f.Code) }) { // an empty list would allow any
-		return v.wrong("policy.reasons.none")
+		return v.Wrong("policy.reasons.none")
 	}
 	taken := map[string]bool{}
 	for _, f := range fields {
@@ -139,9 +139,9 @@ func setReasons(v *visit, p *domain.Policy) error {
 		if f.Code == added {
 			name = "new_reason"
 		}
-		label := cmp.Or(v.text(name), f.Label)
+		label := cmp.Or(v.Text(name), f.Label)
 		if on && taken[domain.FoldWord(label)] { // a batch names reasons by their labels
-			return v.wrongField(name, "policy.reasons.taken")
+			return v.WrongField(name, "policy.reasons.taken")
 		}
 		taken[domain.FoldWord(label)] = taken[domain.FoldWord(label)] || on
 		if label != f.Label {
@@ -150,8 +150,8 @@ func setReasons(v *visit, p *domain.Policy) error {
 		if on == f.Allowed {
 			continue
 		}
-		if p.ReasonsDenied = setMember(p.ReasonsDenied, f.Code, !on && !listed); listed {
-			p.ReasonsAllowed = setMember(p.ReasonsAllowed, f.Code, on)
+		if p.ReasonsDenied = SetMember(p.ReasonsDenied, f.Code, !on && !listed); listed {
+			p.ReasonsAllowed = SetMember(p.ReasonsAllowed, f.Code, on)
 		}
 	}
 	return nil
@@ -169,11 +169,11 @@ func sourceOf(p *domain.Policy) string {
 
 // setPayeeSource also settles who sends claim links. A change away from links leaves that as it is,
 // because some may still have to be sent.
-func setPayeeSource(v *visit, p *domain.Policy) error {
+func setPayeeSource(v *Visit, p *domain.Policy) error {
 	switch source := v.PostFormValue("payee_source"); {
 	case source == sourceOf(p):
 	case source == domain.PayeeSourceClaim && p.PayeeNotOnOrder == domain.PayeeForbid:
-		return v.wrongField("payee_source", "policy.source.forbidden")
+		return v.WrongField("payee_source", "policy.source.forbidden")
 	case source == domain.PayeeSourceClaim, source == linksByPlatform:
 		p.PayeeSource, p.ClaimLinksToStaff = domain.PayeeSourceClaim, source != linksByPlatform
 	default:
@@ -183,22 +183,22 @@ func setPayeeSource(v *visit, p *domain.Policy) error {
 }
 
 func standingFields(p *domain.Policy) (all []standingField) {
-	for _, code := range distinct(knownCodes["mode"], p.EligibleModes, p.IneligibleModes) {
+	for _, code := range Distinct(KnownCodes["mode"], p.EligibleModes, p.IneligibleModes) {
 		all = append(all, standingField{"mode", code, &p.EligibleModes, &p.IneligibleModes})
 	}
-	for _, code := range distinct(knownCodes["entity"], p.EligibleTypes, p.IneligibleTypes) {
+	for _, code := range Distinct(KnownCodes["entity"], p.EligibleTypes, p.IneligibleTypes) {
 		all = append(all, standingField{"entity", code, &p.EligibleTypes, &p.IneligibleTypes})
 	}
 	return all
 }
 
-func setEligibility(v *visit, p *domain.Policy) error {
+func setEligibility(v *Visit, p *domain.Policy) error {
 	for _, f := range standingFields(p) {
-		if name := f.Kind + "." + f.Code; v.PostForm.Has(name) && v.text(name) != f.Value() {
-			*f.eligible = setMember(*f.eligible, f.Code, v.text(name) == "eligible")
-			*f.ineligible = setMember(*f.ineligible, f.Code, v.text(name) == "ineligible")
+		if name := f.Kind + "." + f.Code; v.PostForm.Has(name) && v.Text(name) != f.Value() {
+			*f.eligible = SetMember(*f.eligible, f.Code, v.Text(name) == "eligible")
+			*f.ineligible = SetMember(*f.ineligible, f.Code, v.Text(name) == "ineligible")
 		}
 	}
-	p.Rollout, p.SelfAfterSales, p.WalletRequired = v.text("rollout") != "", v.text("self_after_sales_required") != "", v.text("wallet_required") != ""
+	p.Rollout, p.SelfAfterSales, p.WalletRequired = v.Text("rollout") != "", v.Text("self_after_sales_required") != "", v.Text("wallet_required") != ""
 	return nil
 }

@@ -11,44 +11,45 @@ import (
 	"github.com/amends-ledger/amends/internal/api/apitest"
 )
 
-func (s *formSite) latestPolicy() domain.Policy {
-	s.t.Helper()
-	published, err := s.As(apitest.Platform).Policy(s.t.Context(), "standard")
-	s.must(nil, err)
-	p, err := policyIn(&published)
-	s.must(nil, err)
+// LatestPolicy is the latest version of the policy standard.
+func (s *FormSite) LatestPolicy() domain.Policy {
+	s.T.Helper()
+	published, err := s.As(apitest.Platform).Policy(s.T.Context(), "standard")
+	s.Must(nil, err)
+	p, err := PolicyIn(&published)
+	s.Must(nil, err)
 	return p
 }
 
 // Each form changes its own keys and nothing else.
 func TestPolicyForms(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
-	b, want := s.session(apitest.Platform), s.latestPolicy()
-	post := func(fields string) shown {
-		return b.post(policiesPath+"standard", append([]string{"key", hashOf(fields), "do"}, strings.Fields(fields)...)...)
+	s := &FormSite{Site: NewSite(t)}
+	b, want := s.Session(apitest.Platform), s.LatestPolicy()
+	post := func(fields string) Shown {
+		return b.Post(PoliciesPath+"standard", append([]string{"key", HashOf(fields), "do"}, strings.Fields(fields)...)...)
 	}
 	publish := func(fields string) {
 		t.Helper()
 		asked := post(fields)
-		b.confirmed(asked)
-		b.confirmed(asked).has(t, `class="saved"`) // a double click
-		if diff := cmp.Diff(want, s.latestPolicy()); diff != "" {
+		b.Confirmed(asked)
+		b.Confirmed(asked).Has(t, `class="saved"`) // a double click
+		if diff := cmp.Diff(want, s.LatestPolicy()); diff != "" {
 			t.Fatalf("after %s (-want +got):\n%s", fields, diff)
 		}
 	}
 	const reasons = "reasons reason shipping label.shipping Postage new_reason Late"
-	late := "custom_" + hashOf(hashOf(reasons))[:6]
+	late := "custom_" + HashOf(HashOf(reasons))[:6]
 	want.ReasonsAllowed, want.ReasonLabels["shipping"], want.ReasonLabels[late] = []string{"shipping", late}, "Postage", "Late"
-	post(reasons).has(t, "Late", "Postage")
-	if page := post(reasons).html; strings.Contains(page, late) || strings.Contains(page, "price_difference") {
+	post(reasons).Has(t, "Late", "Postage")
+	if page := post(reasons).HTML; strings.Contains(page, late) || strings.Contains(page, "price_difference") {
 		t.Errorf("the comparison shows codes: %s", page)
 	}
 	publish(reasons)
-	s.session(apitest.Agent).get(Root+"/pay?order=o1").has(t, `value="`+late+`"`, "Late")
+	s.Session(apitest.Agent).Get(Root+"/pay?order=o1").Has(t, `value="`+late+`"`, "Late")
 	for _, wrong := range []string{"reasons", "reasons reason shipping new_reason postage"} {
-		if page := post(wrong); page.status != http.StatusUnprocessableEntity {
-			t.Errorf("%s: status %d", wrong, page.status)
+		if page := post(wrong); page.Status != http.StatusUnprocessableEntity {
+			t.Errorf("%s: status %d", wrong, page.Status)
 		}
 	}
 

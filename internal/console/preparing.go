@@ -22,8 +22,8 @@ const (
 	reloadSeconds = "3"
 )
 
-// isPreparing reports whether a read failed because a view or a merchant has not caught up with the log.
-func isPreparing(err error) bool {
+// IsPreparing reports whether a read failed because a view or a merchant has not caught up with the log.
+func IsPreparing(err error) bool {
 	p, ok := errors.AsType[*types.Problem](err)
 	return ok && (p.Code == "VIEW_BEHIND" || p.Code == "VIEW_NOT_READY" || p.Code == "MERCHANT_LOADING")
 }
@@ -42,7 +42,7 @@ type viewWatchKey struct{}
 
 // watchViews gives a request its viewWatch.
 func (c *Console) watchViews(r *http.Request) *http.Request {
-	w := &viewWatch{wait: c.viewWait, again: c.viewWait / 10}
+	w := &viewWatch{wait: c.ViewWait, again: c.ViewWait / 10}
 	if r.Method == http.MethodPost {
 		w.wait = patience
 	}
@@ -50,7 +50,7 @@ func (c *Console) watchViews(r *http.Request) *http.Request {
 }
 
 // takeRefusal returns the latest read since the last call that found a view behind, or nil.
-func (v *visit) takeRefusal() error {
+func (v *Visit) takeRefusal() error {
 	w, ok := v.Context().Value(viewWatchKey{}).(*viewWatch)
 	if !ok {
 		return nil
@@ -100,7 +100,7 @@ func (t watchedReads) RoundTrip(r *http.Request) (*http.Response, error) {
 	answer.Body = io.NopCloser(bytes.NewReader(body))
 	p := new(types.Problem)
 	_ = json.Unmarshal(body, p) // the client reports a body that is no problem
-	if isPreparing(p) {
+	if IsPreparing(p) {
 		w.note(p)
 		answer.Header.Set("Retry-After", "3600") // beyond the client's patience: the page reloads instead
 	}

@@ -11,54 +11,54 @@ import (
 
 // privacyHandler finds, exports and erases one person's data. The account is always posted, so that
 // it reaches no address bar, browser history or proxy log.
-var privacyHandler = handler{
-	of: &privacyPage, actions: []string{"find", "export", "erase"},
-	get: showPrivacy,
-	post: func(v *visit) (any, error) {
-		switch v.action() {
+var privacyHandler = Handler{
+	Of: &PrivacyPage, Actions: []string{"find", "export", "erase"},
+	Get: showPrivacy,
+	Post: func(v *Visit) (any, error) {
+		switch v.Action() {
 		case "export":
-			return orShow(v, showPrivacy)(exportPerson(v))
+			return OrShow(v, showPrivacy)(exportPerson(v))
 		case "erase":
-			return orShow(v, showPrivacy)(erasePerson(v))
+			return OrShow(v, showPrivacy)(erasePerson(v))
 		}
 		return showPrivacy(v)
 	},
 }
 
 type privacyView struct {
-	Form          *form
+	Form          *Form
 	Query         types.PersonQuery
 	Kinds         []string
 	Unbound, All  bool          // the person can cover all merchants, and has chosen to
 	Person        *types.Person // nil before a search
-	Last, Erasure *moment
+	Last, Erasure *Moment
 }
 
 // personQuery is whom the form names, and at which merchants.
-func personQuery(v *visit) (client.Merchant, types.PersonQuery) {
-	q := types.PersonQuery{Account: v.text("person"), Kind: v.text("account_kind")}
-	if v.text("all") != "" {
-		return v.scope(), q
+func personQuery(v *Visit) (client.Merchant, types.PersonQuery) {
+	q := types.PersonQuery{Account: v.Text("person"), Kind: v.Text("account_kind")}
+	if v.Text("all") != "" {
+		return v.Scope(), q
 	}
-	return v.merchant, q
+	return v.Merchant, q
 }
 
-func showPrivacy(v *visit) (any, error) {
+func showPrivacy(v *Visit) (any, error) {
 	scope, q := personQuery(v)
-	view := &privacyView{Form: v.newForm(), Query: q, Kinds: []string{"customer", "payee", "phone"}, Unbound: v.caller.Merchant == "", All: v.text("all") != ""}
-	if q.Account == "" || v.text(formField) == "find" && v.action() != "find" {
+	view := &privacyView{Form: v.NewForm(), Query: q, Kinds: []string{"customer", "payee", "phone"}, Unbound: v.Caller.Merchant == "", All: v.Text("all") != ""}
+	if q.Account == "" || v.Text(FormField) == "find" && v.Action() != "find" {
 		return view, nil
 	}
 	p, err := scope.FindPerson(v.Context(), q)
 	if err == nil {
-		view.Person, view.Last, view.Erasure = &p, v.at(p.LastActivity), v.at(p.ErasedAt)
+		view.Person, view.Last, view.Erasure = &p, v.At(p.LastActivity), v.At(p.ErasedAt)
 	}
 	return view, err
 }
 
-func exportPerson(v *visit) (any, error) {
+func exportPerson(v *Visit) (any, error) {
 	scope, q := personQuery(v)
-	data, err := scope.ExportPerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")})
+	data, err := scope.ExportPerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.Text("why")})
 	if err != nil {
 		return nil, err
 	}
@@ -66,35 +66,35 @@ func exportPerson(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sendFile(v, "personal-data.json", "application/json", file)
+	return SendFile(v, "personal-data.json", "application/json", file)
 }
 
-func erasePerson(v *visit) (any, error) {
+func erasePerson(v *Visit) (any, error) {
 	scope, q := personQuery(v)
 	p, err := scope.FindPerson(v.Context(), q)
 	if err != nil {
 		return nil, err
 	}
-	c := confirmation{Action: "erase", Danger: true, Facts: []keyValue{
-		v.entered("privacy.account", "person"), v.entered("privacy.why", "why"),
-		{v.say("orders.title"), strconv.Itoa(p.Orders)},
-		{v.say("privacy.payouts"), strconv.Itoa(p.Payouts)},
-		{v.say("attachment.title"), strconv.Itoa(p.Attachments)},
+	c := Confirmation{Action: "erase", Danger: true, Facts: []KeyValue{
+		v.Entered("privacy.account", "person"), v.Entered("privacy.why", "why"),
+		{Key: v.Say("orders.title"), Value: strconv.Itoa(p.Orders)},
+		{Key: v.Say("privacy.payouts"), Value: strconv.Itoa(p.Payouts)},
+		{Key: v.Say("attachment.title"), Value: strconv.Itoa(p.Attachments)},
 	}}
-	options := []client.Option{v.key("erase")}
+	options := []client.Option{v.Key("erase")}
 	if unpaid := strings.Join(p.Unpaid, ", "); unpaid != "" {
-		c.Warning, c.Figures = v.say("privacy.unpaid", "payouts", unpaid), hashOf(unpaid) // a further one is asked about again
+		c.Warning, c.Figures = v.Say("privacy.unpaid", "payouts", unpaid), HashOf(unpaid) // a further one is asked about again
 		options = append(options, client.EvenIfUnpaid())
 	}
-	if scope.ID() != v.merchant.ID() {
+	if scope.ID() != v.Merchant.ID() {
 		c.Action, c.Everywhere = "erase_all", true
 	}
-	if err := v.confirm(c); err != nil {
+	if err := v.Confirm(c); err != nil {
 		return nil, err
 	}
-	_, err = scope.ErasePerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.text("why")}, options...)
+	_, err = scope.ErasePerson(v.Context(), types.PersonRequest{PersonQuery: q, Why: v.Text("why")}, options...)
 	if err != nil {
 		return nil, err
 	}
-	return v.goTo(v.URL.Path)
+	return v.GoTo(v.URL.Path)
 }

@@ -16,95 +16,95 @@ import (
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// problemBox tells what is wrong and what to do, above a page or in place of it.
-type problemBox struct {
+// ProblemBox tells what is wrong and what to do, above a page or in place of it.
+type ProblemBox struct {
 	Title   string
 	Detail  string
-	Rules   []ruleBox
-	Folded  []ruleBox // the failed rules that did not decide a refusal
+	Rules   []RuleBox
+	Folded  []RuleBox // the failed rules that did not decide a refusal
 	Notes   []string
 	Request string // id to find it in the server's log
 }
 
-// ruleBox is a rule that stood against a request.
-type ruleBox struct {
+// RuleBox is a rule that stood against a request.
+type RuleBox struct {
 	Title string
 	What  string
 	Why   string
-	Try   []step
+	Try   []Step
 
 	Approvable bool // alone, it would only need an approval
 }
 
-// mistake is something that a person typed and that no operation would take.
-type mistake struct {
-	text  string
-	field *fieldError // nil if it is not about one field
-	try   []step      // what to do instead, if that is on another page
+// Mistake is something that a person typed and that no operation would take.
+type Mistake struct {
+	Text  string
+	Field *FieldError // nil if it is not about one field
+	Try   []Step      // what to do instead, if that is on another page
 }
 
-func (m *mistake) Error() string { return m.text }
+func (m *Mistake) Error() string { return m.Text }
 
-// wrong is a mistake, by the name of its text.
-func (v *visit) wrong(name string, pairs ...any) error { return &mistake{text: v.say(name, pairs...)} }
+// Wrong is a mistake, by the name of its text.
+func (v *Visit) Wrong(name string, pairs ...any) error { return &Mistake{Text: v.Say(name, pairs...)} }
 
-// problem puts an error into words.
-func (v *visit) problem(err error) *problemBox {
+// Problem puts an error into words.
+func (v *Visit) Problem(err error) *ProblemBox {
 	var unknown *client.OutcomeUnknown
-	var typed *mistake
+	var typed *Mistake
 	if errors.As(err, &unknown) {
-		box := &problemBox{Title: v.say("problem.unknown"), Detail: v.say("problem.unknown.detail")}
-		if p, ok := errors.AsType[*types.Problem](err); ok && hasText("problem."+p.Code) {
-			box.Notes = []string{v.say("problem." + p.Code), v.say("problem." + p.Code + ".detail")}
+		box := &ProblemBox{Title: v.Say("problem.unknown"), Detail: v.Say("problem.unknown.detail")}
+		if p, ok := errors.AsType[*types.Problem](err); ok && HasText("problem."+p.Code) {
+			box.Notes = []string{v.Say("problem." + p.Code), v.Say("problem." + p.Code + ".detail")}
 		}
 		return box
 	}
 	if errors.As(err, &typed) {
-		if typed.try != nil {
-			return &problemBox{Title: v.say("problem.refused"), Rules: []ruleBox{{What: typed.text, Try: typed.try}}}
+		if typed.Try != nil {
+			return &ProblemBox{Title: v.Say("problem.refused"), Rules: []RuleBox{{What: typed.Text, Try: typed.Try}}}
 		}
-		return &problemBox{Title: typed.text}
+		return &ProblemBox{Title: typed.Text}
 	}
 	p, ok := errors.AsType[*types.Problem](err)
 	if !ok {
-		return &problemBox{Title: v.say("problem.away"), Detail: v.say("problem.away.detail")}
+		return &ProblemBox{Title: v.Say("problem.away"), Detail: v.Say("problem.away.detail")}
 	}
-	box := &problemBox{Title: v.say("problem.refused"), Request: p.RequestID}
+	box := &ProblemBox{Title: v.Say("problem.refused"), Request: p.RequestID}
 	box.Rules, box.Folded = v.refusalRules(p)
 	if len(box.Rules) > 0 {
 		box.Request = "" // it is a decision, not a fault
 		return box
 	}
-	if name := "problem." + p.Code; hasText(name) {
-		box.Title, box.Detail = v.say(name), v.say(name+".detail")
-		if fromOrderSource(err) || fitsSeveralOrders(err) {
+	if name := "problem." + p.Code; HasText(name) {
+		box.Title, box.Detail = v.Say(name), v.Say(name+".detail")
+		if FromOrderSource(err) || FitsSeveralOrders(err) {
 			box.Notes = []string{p.Detail}
 		}
-		if isPreparing(err) && v.Method == http.MethodPost { // the form may have stopped before its command, or after it
-			box.Detail = v.say("problem.preparing.form")
+		if IsPreparing(err) && v.Method == http.MethodPost { // the form may have stopped before its command, or after it
+			box.Detail = v.Say("problem.preparing.form")
 		}
 		if lag := p.Lag; lag != nil && lag.Wanted > 0 {
-			box.Notes = []string{v.say("problem.progress", "percent", 100*lag.Position/lag.Wanted)}
+			box.Notes = []string{v.Say("problem.progress", "percent", 100*lag.Position/lag.Wanted)}
 			box.Request = "" // it is no fault
 		}
 		return box
 	}
 	switch {
 	case p.Status == http.StatusNotFound:
-		box.Title, box.Detail = v.say("problem.missing"), v.say("problem.missing.detail")
+		box.Title, box.Detail = v.Say("problem.missing"), v.Say("problem.missing.detail")
 	case p.Status >= http.StatusInternalServerError:
-		box.Title, box.Detail = v.say("problem.fault"), v.say("problem.fault.detail")
+		box.Title, box.Detail = v.Say("problem.fault"), v.Say("problem.fault.detail")
 	default:
 		box.Title, box.Detail = newRejection(v, p)
-		if v.lang == explain.English { // the API's own messages are more precise, but never translated
+		if v.Lang == explain.English { // the API's own messages are more precise, but never translated
 			box.Notes = apiMessages(p)
 		}
 	}
 	return box
 }
 
-// fromOrderSource reports whether the merchant's shop failed to supply an order.
-func fromOrderSource(err error) bool {
+// FromOrderSource reports whether the merchant's shop failed to supply an order.
+func FromOrderSource(err error) bool {
 	p, ok := errors.AsType[*types.Problem](err)
 	return ok && (p.Code == "ORDER_SOURCE_UNAVAILABLE" || p.Code == "ORDER_SOURCE_INVALID")
 }
@@ -116,7 +116,7 @@ var rejectionTexts = map[string]string{
 }
 
 // newRejection describes a client error from its code, status and fields, in the user's language.
-func newRejection(v *visit, p *types.Problem) (title, detail string) {
+func newRejection(v *Visit, p *types.Problem) (title, detail string) {
 	name := "problem.wrong"
 	switch {
 	case rejectionTexts[p.Code] != "":
@@ -132,19 +132,19 @@ func newRejection(v *visit, p *types.Problem) (title, detail string) {
 			fields = append(fields, message)
 		}
 	}
-	return v.say(name), cmp.Or(strings.Join(fields, " "), v.say(name+".detail"))
+	return v.Say(name), cmp.Or(strings.Join(fields, " "), v.Say(name+".detail"))
 }
 
 // invalidField is the message for the field at an API location such as body.owner.phone;
 // "" if the field has no name in the catalogue.
-func (v *visit) invalidField(location string) string {
+func (v *Visit) invalidField(location string) string {
 	for _, key := range slices.Backward(strings.Split(location, ".")) {
 		key, _, _ = strings.Cut(key, "[")
-		if name := "problem.field." + key; hasText(name) {
-			return v.say(name)
+		if name := "problem.field." + key; HasText(name) {
+			return v.Say(name)
 		}
-		if hasText("column." + key) {
-			return v.say("problem.wrong.field", "field", explain.Header(v.lang, "", key))
+		if HasText("column." + key) {
+			return v.Say("problem.wrong.field", "field", explain.Header(v.Lang, "", key))
 		}
 	}
 	return ""
@@ -161,18 +161,18 @@ func apiMessages(p *types.Problem) (all []string) {
 	return all
 }
 
-// rule is a rule that stood in the way, as sentences of their own.
-func (v *visit) rule(f *types.Failure) ruleBox {
-	up := func(s string) string { return capital(v.lang, v.local(s)) }
+// Rule is a rule that stood in the way, as sentences of their own.
+func (v *Visit) Rule(f *types.Failure) RuleBox {
+	up := func(s string) string { return Capital(v.Lang, v.Local(s)) }
 	what := f.What
-	if template, _ := texts.In("en").Text("refusal." + f.Rule + ".what"); v.about.Profile.Name != "" && strings.Contains(template, "{merchant}") && v.page.aboutMerchant() {
+	if template, _ := texts.In("en").Text("refusal." + f.Rule + ".what"); v.About.Profile.Name != "" && strings.Contains(template, "{merchant}") && v.Page.aboutMerchant() {
 		failed := domain.Failure{Rule: domain.Rule(f.Rule), Name: f.Name, Limit: f.Limit, Used: f.Used, Asked: f.Asked, Unit: f.Unit, ResetsAt: *cmp.Or(f.ResetsAt, &time.Time{})}
-		what = explain.Failure(v.lang, failed, explain.Context{Merchant: v.shopName(), Zone: v.zone}).What // the API names it by its ID
+		what = explain.Failure(v.Lang, failed, explain.Context{Merchant: v.ShopName(), Zone: v.Zone}).What // the API names it by its ID
 	}
-	if f.Name == "approval_percent" && isZero(types.Money{Amount: f.Used}) { // the commonest wait; the page has the order and the amount
-		what = v.say("pay.over_share", "limit", f.Unit+" "+f.Limit)
+	if f.Name == "approval_percent" && IsZero(types.Money{Amount: f.Used}) { // the commonest wait; the page has the order and the amount
+		what = v.Say("pay.over_share", "limit", f.Unit+" "+f.Limit)
 	}
-	return ruleBox{Title: up(explain.Title(v.lang, domain.Rule(f.Rule))), What: up(what), Why: up(f.Why), Try: v.advice(f)}
+	return RuleBox{Title: up(explain.Title(v.Lang, domain.Rule(f.Rule))), What: up(what), Why: up(f.Why), Try: v.Advice(f)}
 }
 
 // lack is what somebody would need for a page, and who can give it.
@@ -184,19 +184,19 @@ type lack struct {
 }
 
 // missing is what the person lacks for the page; nil for nothing.
-func (v *visit) missing() *lack {
-	for _, op := range v.page.needs {
-		if v.can(op) {
+func (v *Visit) missing() *lack {
+	for _, op := range v.Page.Needs {
+		if v.Can(op) {
 			continue
 		}
 		e := access.Of(op)
-		if role := domain.Role(v.caller.Role); v.caller.Merchant != "" && slices.Contains(e.Roles, role) && (e.Scope == access.Whole || slices.Contains(e.PlatformWide, role)) {
-			return &lack{Unbound: v.caller.Role}
+		if role := domain.Role(v.Caller.Role); v.Caller.Merchant != "" && slices.Contains(e.Roles, role) && (e.Scope == access.Whole || slices.Contains(e.PlatformWide, role)) {
+			return &lack{Unbound: v.Caller.Role}
 		}
 		var out lack
-		if v.caller.Role == string(domain.RoleAgent) && slices.Contains(e.Roles, domain.RoleAgent) {
+		if v.Caller.Role == string(domain.RoleAgent) && slices.Contains(e.Roles, domain.RoleAgent) {
 			for _, p := range []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport} {
-				if !slices.Contains(v.caller.Permissions, p) && (e.Permission == "" || e.Permission == p) {
+				if !slices.Contains(v.Caller.Permissions, p) && (e.Permission == "" || e.Permission == p) {
 					out.Permissions = append(out.Permissions, p)
 				}
 			}

@@ -101,7 +101,7 @@ func (g *gate) about(ctx context.Context) (*oidc.Provider, error) {
 // oauth is the flow for a person who is at an address of ours.
 func (g *gate) oauth(r *http.Request, document *oidc.Provider) (*oauth2.Config, error) {
 	o := &oauth2.Config{ClientID: g.ClientID, Endpoint: document.Endpoint(), Scopes: append([]string{oidc.ScopeOpenID}, g.Scopes...)}
-	o.RedirectURL = originOf(r) + Root + "/login/" + g.Name + "/back"
+	o.RedirectURL = OriginOf(r) + Root + "/login/" + g.Name + "/back"
 	if g.Secret != nil {
 		var err error
 		if o.ClientSecret, err = g.Secret(); err != nil {
@@ -143,10 +143,10 @@ type handshake struct {
 
 // toProvider sends somebody to log in at a provider.
 func (c *door) toProvider(w http.ResponseWriter, r *http.Request) {
-	to := inside(r.FormValue("to"))
+	to := Inside(r.FormValue("to"))
 	g := c.gateOf(r)
 	if g == nil {
-		c.loginAgain(w, r, "", to)
+		c.LoginAgain(w, r, "", to)
 		return
 	}
 	document, err := g.about(r.Context())
@@ -155,8 +155,8 @@ func (c *door) toProvider(w http.ResponseWriter, r *http.Request) {
 		o, err = g.oauth(r, document)
 	}
 	if err != nil {
-		c.o.Log.WarnContext(r.Context(), "begin a login", "provider", g.Name, "error", err)
-		c.loginAgain(w, r, "silent", to)
+		c.Options.Log.WarnContext(r.Context(), "begin a login", "provider", g.Name, "error", err)
+		c.LoginAgain(w, r, "silent", to)
 		return
 	}
 	h := handshake{g.Name, oauth2.GenerateVerifier(), oauth2.GenerateVerifier(), oauth2.GenerateVerifier(), to}
@@ -166,10 +166,10 @@ func (c *door) toProvider(w http.ResponseWriter, r *http.Request) {
 
 // keepHandshake gives it to the browser; nil takes it back.
 func (c *door) keepHandshake(w http.ResponseWriter, r *http.Request, h *handshake) {
-	k := cookie(r, handshakeCookie, "")
+	k := Cookie(r, handshakeCookie, "")
 	k.MaxAge = -1
 	if h != nil {
-		if len(h.To) > cookieRoom/2 { // a long filter is not worth a login
+		if len(h.To) > CookieRoom/2 { // a long filter is not worth a login
 			h.To = Root
 		}
 		b, err := json.Marshal(h)
@@ -183,7 +183,7 @@ func (c *door) keepHandshake(w http.ResponseWriter, r *http.Request, h *handshak
 
 // handshakeOf is the one that the browser kept; an empty one if it has none.
 func handshakeOf(r *http.Request) (h handshake) {
-	k, err := cookieOf(r, handshakeCookie)
+	k, err := CookieOf(r, handshakeCookie)
 	if err != nil {
 		return h
 	}
@@ -197,22 +197,22 @@ func handshakeOf(r *http.Request) (h handshake) {
 // fromProvider takes somebody whom a provider sends back.
 func (c *door) fromProvider(w http.ResponseWriter, r *http.Request) {
 	g, h := c.gateOf(r), handshakeOf(r)
-	to := inside(h.To)
+	to := Inside(h.To)
 	c.keepHandshake(w, r, nil)
 	state := r.URL.Query().Get("state")
 	if g == nil || h.Provider != g.Name || state == "" || subtle.ConstantTimeCompare([]byte(state), []byte(h.State)) != 1 {
-		c.loginAgain(w, r, "late", to)
+		c.LoginAgain(w, r, "late", to)
 		return
 	}
 	if no := r.URL.Query().Get("error"); no != "" {
-		c.o.Log.InfoContext(r.Context(), "identity provider login failed", "provider", g.Name, "error", no, "detail", r.URL.Query().Get("error_description"))
-		c.loginAgain(w, r, "declined", to)
+		c.Options.Log.InfoContext(r.Context(), "identity provider login failed", "provider", g.Name, "error", no, "detail", r.URL.Query().Get("error_description"))
+		c.LoginAgain(w, r, "declined", to)
 		return
 	}
 	tokens, err := g.exchange(r, &h)
 	if err != nil {
-		c.o.Log.WarnContext(r.Context(), "end a login", "provider", g.Name, "error", err)
-		c.loginAgain(w, r, "silent", to)
+		c.Options.Log.WarnContext(r.Context(), "end a login", "provider", g.Name, "error", err)
+		c.LoginAgain(w, r, "silent", to)
 		return
 	}
 	why, next := "", to
@@ -226,20 +226,20 @@ func (c *door) fromProvider(w http.ResponseWriter, r *http.Request) {
 		keepProvider(w, r, g, tokens[len(tokens)-1])
 		http.Redirect(w, r, next, http.StatusSeeOther)
 	case "unknown":
-		c.loginAgain(w, r, "stranger", to)
+		c.LoginAgain(w, r, "stranger", to)
 	default:
-		c.loginAgain(w, r, why, to)
+		c.LoginAgain(w, r, why, to)
 	}
 }
 
 // admitFromProvider exchanges a provider's token for a session, and returns the next page or why
 // there is none.
 func (c *door) admitFromProvider(w http.ResponseWriter, r *http.Request, token, to string) (next, why string) {
-	api, _ := c.clientFor(r, "")
+	api, _ := c.ClientFor(r, "")
 	session, err := api.LogIn(r.Context(), types.Login{ProviderToken: token, Device: deviceOf(r)})
-	switch code := problemCode(err); {
+	switch code := ProblemCode(err); {
 	case err == nil:
-		c.keepToken(w, r, session.Token, &session.ExpiresAt)
+		c.KeepToken(w, r, session.Token, &session.ExpiresAt)
 		return afterLogin(session, to), ""
 	case code == "LOGIN_FAILED", code == "INVALID_REQUEST":
 		return to, "unknown"

@@ -35,7 +35,7 @@ func (e eitherTokens) VerifyLogin(ctx context.Context, token string) ([]identity
 
 // newHouse is a site whose people have their accounts at a provider. audience is what its
 // tokens must be for.
-func newHouse(t *testing.T, audience string) (*site, *idp.Provider) {
+func newHouse(t *testing.T, audience string) (*Site, *idp.Provider) {
 	t.Helper()
 	p := idp.New(t, map[string]any{"sub": "amy", "role": "clerk", "shop": "m1"})
 	p.Now = clocktest.Now
@@ -47,7 +47,7 @@ func newHouse(t *testing.T, audience string) (*site, *idp.Provider) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := newSiteWith(t, func(o *api.Options) {
+	s := NewSiteWith(t, func(o *api.Options) {
 		stores, _ := o.Users(t.Context()) // these are open already
 		real, err := identity.NewVerifier(identity.Options{Clock: clocktest.Clock{}, Ring: stores.Ring, Providers: []*identity.Provider{tokens}})
 		if err != nil {
@@ -73,15 +73,15 @@ func TestProvider(t *testing.T) {
 	for _, opaque := range []bool{false, true} {
 		s, p := newHouse(t, map[bool]string{false: "amends", true: idp.ClientID}[opaque])
 		p.Opaque = opaque
-		b := s.browser()
-		at := b.get("/console/pay?order=o1")
-		link := regexp.MustCompile(`href="(/console/login/house[^"]*)">Corner Shop<`).FindStringSubmatch(at.html)
+		b := s.Browser()
+		at := b.Get("/console/pay?order=o1")
+		link := regexp.MustCompile(`href="(/console/login/house[^"]*)">Corner Shop<`).FindStringSubmatch(at.HTML)
 		if link == nil {
-			t.Fatalf("no way to the provider: %s", at.html)
+			t.Fatalf("no way to the provider: %s", at.HTML)
 		}
-		at = b.get(html.UnescapeString(link[1]))
-		if at.at != "/console/pay?order=o1" || at.status != http.StatusOK || !strings.Contains(at.html, "amy") {
-			t.Fatalf("opaque %t: %d at %s: %s", opaque, at.status, at.at, at.html)
+		at = b.Get(html.UnescapeString(link[1]))
+		if at.At != "/console/pay?order=o1" || at.Status != http.StatusOK || !strings.Contains(at.HTML, "amy") {
+			t.Fatalf("opaque %t: %d at %s: %s", opaque, at.Status, at.At, at.HTML)
 		}
 		address, err := url.Parse(s.URL + "/console")
 		if err != nil {
@@ -101,11 +101,11 @@ func TestProviderRefuses(t *testing.T) {
 	t.Parallel()
 	s, p := newHouse(t, "amends")
 	// begun is a browser that was sent to the provider, and where it was sent.
-	begun := func() (*browser, *url.URL) {
+	begun := func() (*Browser, *url.URL) {
 		t.Helper()
-		b := s.browser()
+		b := s.Browser()
 		b.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-		to, err := url.Parse(b.get("/console/login/house?to=/console/todo").header.Get("Location"))
+		to, err := url.Parse(b.Get("/console/login/house?to=/console/todo").Header.Get("Location"))
 		if err != nil || to.Path != "/authorize" {
 			t.Fatalf("%v, %v", to, err)
 		}
@@ -115,7 +115,7 @@ func TestProviderRefuses(t *testing.T) {
 	// back is the way back to the console that the provider gives for a login.
 	back := func(to *url.URL) string {
 		t.Helper()
-		ask := &http.Client{Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+		ask := &http.Client{Transport: Transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 		res, err := ask.Get(to.String())
 		if err != nil {
 			t.Fatal(err)
@@ -123,29 +123,29 @@ func TestProviderRefuses(t *testing.T) {
 		defer res.Body.Close()
 		return strings.TrimPrefix(res.Header.Get("Location"), s.URL)
 	}
-	wants := func(name string, b *browser, path, words string) {
+	wants := func(name string, b *Browser, path, words string) {
 		t.Helper()
-		got := b.get(path)
-		if !strings.HasPrefix(got.at, "/console/login?") || !strings.Contains(got.html, words) {
-			t.Errorf("%s: at %s: %s", name, got.at, got.html)
+		got := b.Get(path)
+		if !strings.HasPrefix(got.At, "/console/login?") || !strings.Contains(got.HTML, words) {
+			t.Errorf("%s: at %s: %s", name, got.At, got.HTML)
 		}
-		if again := b.get("/console/todo"); !strings.HasPrefix(again.at, "/console/login") {
+		if again := b.Get("/console/todo"); !strings.HasPrefix(again.At, "/console/login") {
 			t.Errorf("%s: it let somebody in", name)
 		}
 	}
 	mine, to := begun()
 	theirs, _ := begun()
-	wants("the way back of another browser", theirs, back(to), english("login.late"))
-	wants("no login at all", s.browser(), back(to), english("login.late"))
-	wants("a code that is none", mine, "/console/login/house/back?code=x&state="+to.Query().Get("state"), english("login.silent"))
-	wants("a provider that is not there", s.browser(), "/console/login/other", english("login.title"))
+	wants("the way back of another browser", theirs, back(to), English("login.late"))
+	wants("no login at all", s.Browser(), back(to), English("login.late"))
+	wants("a code that is none", mine, "/console/login/house/back?code=x&state="+to.Query().Get("state"), English("login.silent"))
+	wants("a provider that is not there", s.Browser(), "/console/login/other", English("login.title"))
 
 	p.Claims["role"] = "guest"
 	b, to := begun()
-	wants("no role", b, back(to), english("login.stranger"))
+	wants("no role", b, back(to), English("login.stranger"))
 	p.Declines = "access_denied"
 	b, to = begun()
-	wants("declined", b, back(to), english("login.declined"))
+	wants("declined", b, back(to), English("login.declined"))
 	p.Close()
-	wants("after the provider is gone", b, "/console/login/house/back?code=x&state=y", english("login.late"))
+	wants("after the provider is gone", b, "/console/login/house/back?code=x&state=y", English("login.late"))
 }

@@ -23,29 +23,29 @@ func TestQueues(t *testing.T) {
 		t.Skip("long: exhaustive")
 	}
 	t.Parallel()
-	s, ctx := newFormSite(t, ledgerState{setUp: (*formSite).makeBusy}), t.Context()
-	s.must(s.As(apitest.Platform).Merchant("m2").Put(ctx, types.MerchantPut{
+	s, ctx := NewFormSite(t, LedgerState{SetUp: (*FormSite).MakeBusy}), t.Context()
+	s.Must(s.As(apitest.Platform).Merchant("m2").Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138222"},
 	}))
-	paid, disputed, awaiting := s.payouts[0], s.payouts[1], s.payouts[2]
-	b := s.session(apitest.Platform)
-	page := b.get("/console/platform/queues?merchant=m2")
-	for id, want := range map[string]string{"approval": awaiting, "dispute": disputed, "break": "s1-B1", "unknown": message("queues.empty")} {
-		if got := textAt(t, page, "queue-"+id); !strings.Contains(got, want) || strings.Contains(got, paid) {
+	paid, disputed, awaiting := s.Payouts[0], s.Payouts[1], s.Payouts[2]
+	b := s.Session(apitest.Platform)
+	page := b.Get("/console/platform/queues?merchant=m2")
+	for id, want := range map[string]string{"approval": awaiting, "dispute": disputed, "break": "s1-B1", "unknown": Message("queues.empty")} {
+		if got := TextAt(t, page, "queue-"+id); !strings.Contains(got, want) || strings.Contains(got, paid) {
 			t.Errorf("queue %s is %q, want %s", id, got, want)
 		}
 	}
 	for _, path := range []string{"/console/records/" + disputed, "/console/records/" + strings.ToLower(awaiting), "/console/records/" + paid + "?merchant=m2"} {
-		if got := b.get(path); got.status != http.StatusOK {
-			t.Errorf("%s while m2 is selected: %d", path, got.status)
+		if got := b.Get(path); got.Status != http.StatusOK {
+			t.Errorf("%s while m2 is selected: %d", path, got.Status)
 		}
 	}
-	if got := s.session(apitest.Foreign).get("/console/records/" + paid); got.status != http.StatusNotFound {
-		t.Errorf("another merchant's owner gets %d", got.status)
+	if got := s.Session(apitest.Foreign).Get("/console/records/" + paid); got.Status != http.StatusNotFound {
+		t.Errorf("another merchant's owner gets %d", got.Status)
 	}
 
-	s.must(s.platform().CloseBreak(ctx, "s1-B1", types.BreakClose{Resolution: "written_off"}))
-	if got := textAt(t, s.session(apitest.Platform).get("/console/platform/queues?kind=break"), "queue-break"); strings.Contains(got, "s1-B1") || !strings.Contains(got, "s1-B2") {
+	s.Must(s.Platform().CloseBreak(ctx, "s1-B1", types.BreakClose{Resolution: "written_off"}))
+	if got := TextAt(t, s.Session(apitest.Platform).Get("/console/platform/queues?kind=break"), "queue-break"); strings.Contains(got, "s1-B1") || !strings.Contains(got, "s1-B2") {
 		t.Errorf("after closing the first break, the queue is %q", got)
 	}
 }
@@ -57,17 +57,17 @@ func TestSandboxCode(t *testing.T) {
 	var known atomic.Pointer[types.Sandbox]
 	var liveElsewhere atomic.Bool
 	known.Store(&sandbox)
-	s := &formSite{site: newSiteWith(t, func(o *api.Options) {
+	s := &FormSite{Site: NewSiteWith(t, func(o *api.Options) {
 		o.Sandbox = func(string) types.Sandbox { return *known.Load() }
 		o.Simulated = func(context.Context) (bool, error) { return !liveElsewhere.Load(), nil }
 	}, nil)}
-	s.openShop()
-	s.must(s.owner().AddAgent(t.Context(), types.Operator{ID: "ned", Phone: "+8613700137000"}))
-	s.must(s.owner().GrantPermissions(t.Context(), "ned", []string{"view", "initiate", "export"}))
-	no := s.request("30.00", "AWAITING_SMS")
+	s.OpenShop()
+	s.Must(s.Owner().AddAgent(t.Context(), types.Operator{ID: "ned", Phone: "+8613700137000"}))
+	s.Must(s.Owner().GrantPermissions(t.Context(), "ned", []string{"view", "initiate", "export"}))
+	no := s.Request("30.00", "AWAITING_SMS")
 	code, err := s.Code(t.Context(), no)
-	s.must(nil, err)
-	if got := textAt(t, s.session(apitest.Agent).get("/console/records/"+no), "sandbox-code"); got != code {
+	s.Must(nil, err)
+	if got := TextAt(t, s.Session(apitest.Agent).Get("/console/records/"+no), "sandbox-code"); got != code {
 		t.Errorf("the page shows %q, and %q was sent", got, code)
 	}
 	hidden := func(when string, as client.Token) {
@@ -92,27 +92,27 @@ func TestSandboxCode(t *testing.T) {
 // The form changes the limits that it shows, and no other key of the policy.
 func TestLimitsForm(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
-	b := s.as(apitest.Platform)
-	submit := func(pairs ...string) shown {
-		for _, f := range readDocument(t, b.get(policiesPath+"standard")).forms {
-			if values := f.values(func(*html.Node) bool { return true }); values.Has("amount_max") {
-				return b.submit(f, pressing(with(values, pairs...), f.buttons[0])).shown
+	s := &FormSite{Site: NewSite(t)}
+	b := s.BrowserAs(apitest.Platform)
+	submit := func(pairs ...string) Shown {
+		for _, f := range ReadDocument(t, b.Get(PoliciesPath+"standard")).Forms {
+			if values := f.Values(func(*html.Node) bool { return true }); values.Has("amount_max") {
+				return b.Submit(f, Pressing(With(values, pairs...), f.Buttons[0])).Shown
 			}
 		}
 		t.Fatal("the page has no form for the limits")
-		return shown{}
+		return Shown{}
 	}
 	for field, value := range map[string]string{"amount_max": "0.01", "order_count_max": "1.5", "order_window_days": "99999", "approval_percent": "", "approval_floor": "1.234"} {
-		if got := submit(field, value); got.status != http.StatusUnprocessableEntity {
-			t.Errorf("%s=%q: %d", field, value, got.status)
+		if got := submit(field, value); got.Status != http.StatusUnprocessableEntity {
+			t.Errorf("%s=%q: %d", field, value, got.Status)
 		}
 	}
-	b.confirmed(submit("amount_max", "1,000.5", "order_count_max", ""))
+	b.Confirmed(submit("amount_max", "1,000.5", "order_count_max", ""))
 	published, err := s.As(apitest.Platform).Policy(t.Context(), "standard")
-	s.must(nil, err)
-	got, err := policyIn(&published)
-	s.must(nil, err)
+	s.Must(nil, err)
+	got, err := PolicyIn(&published)
+	s.Must(nil, err)
 	want := testpolicy.Plain("CNY")
 	want.AmountMax.Minor, want.OrderCountMax = 1000_50, 0
 	if diff := cmp.Diff(want, got); diff != "" {

@@ -16,7 +16,7 @@ import (
 
 func TestTrialInChinese(t *testing.T) {
 	t.Parallel()
-	parts := template.Must(template.New("").Funcs(functions("zh-Hans", nil)).ParseFS(allTemplates(t), "templates/parts*.html"))
+	parts := template.Must(template.New("").Funcs(Functions("zh-Hans", nil)).ParseFS(AllTemplates(t), "templates/parts*.html"))
 	for want, trial := range map[string]types.RailTrial{
 		">通过</span>账户余额":    {What: "balance", OK: true, Tell: "5.00 CNY"},
 		">未验证</span>账户余额":   {What: "balance", OK: true, Tell: "unknown: SIGN_ERROR"},
@@ -46,7 +46,7 @@ func TestChineseHistoryHasNoEnglishAdvice(t *testing.T) {
 	} {
 		event := domain.PayoutFailed{Rail: "alipay", Code: "PAYEE_NOT_EXIST", Why: why, Cause: domain.CausePayee}
 		for lang, want := range map[explain.Lang]string{explain.English: why, "zh-Hans": chinese} {
-			v := &visit{lang: lang}
+			v := &Visit{Lang: lang}
 			if got := withoutCodes(v, explain.FactsOf(event, actor), event, actor).Why; got != want {
 				t.Errorf("%s: got %q, want %q", lang, got, want)
 			}
@@ -56,13 +56,13 @@ func TestChineseHistoryHasNoEnglishAdvice(t *testing.T) {
 
 func TestHealthCountsOpenPayoutsUnderNoSingleRail(t *testing.T) {
 	t.Parallel()
-	s := newSiteWith(t, func(o *api.Options) {
+	s := NewSiteWith(t, func(o *api.Options) {
 		o.Rails = func(context.Context, bool) ([]types.Rail, error) {
 			return []types.Rail{{Rail: "alipay", OK: true, Open: 731}, {Rail: "wechat", OK: true}}, nil
 		}
 	}, func(*Options) {})
-	page := s.as(apitest.Platform).get("/console/platform/health")
-	if got := textAt(t, page, "all-rails"); !strings.Contains(got, "In flight 731") || strings.Contains(page.html, ">731</td>") {
-		t.Errorf("the total is %q in %s", got, page.html)
+	page := s.BrowserAs(apitest.Platform).Get("/console/platform/health")
+	if got := TextAt(t, page, "all-rails"); !strings.Contains(got, "In flight 731") || strings.Contains(page.HTML, ">731</td>") {
+		t.Errorf("the total is %q in %s", got, page.HTML)
 	}
 }

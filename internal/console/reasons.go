@@ -15,45 +15,45 @@ import (
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// nextPolicy is the policy that decides the merchant's next request: the latest version, which
+// NextPolicy is the policy that decides the merchant's next request: the latest version, which
 // the merchant adopts only with that request. It is fetched once for a page.
-func (v *visit) nextPolicy() (*domain.Policy, error) {
-	if v.deciding != nil {
-		return v.deciding, nil
+func (v *Visit) NextPolicy() (*domain.Policy, error) {
+	if v.Deciding != nil {
+		return v.Deciding, nil
 	}
 	var p domain.Policy
-	published, err := v.api.Policy(v.Context(), v.about.Profile.Policy)
+	published, err := v.API.Policy(v.Context(), v.About.Profile.Policy)
 	if err == nil {
-		p, err = policyIn(&published)
+		p, err = PolicyIn(&published)
 	}
 	if err != nil && !client.IsNotFound(err) { // a merchant may name a policy that is not published yet
 		return nil, err
 	}
-	v.deciding = &p
-	return v.deciding, nil
+	v.Deciding = &p
+	return v.Deciding, nil
 }
 
-// reasonName is the label of a reason code under the merchant's policy. On a page about all merchants, it is
+// ReasonName is the label of a reason code under the merchant's policy. On a page about all merchants, it is
 // the label that their policies agree on.
-func reasonName(v *visit, code string) string {
-	if v.reasonLabels == nil {
-		v.reasonLabels = fetchReasonLabels(v)
+func ReasonName(v *Visit, code string) string {
+	if v.ReasonLabels == nil {
+		v.ReasonLabels = fetchReasonLabels(v)
 	}
-	return reasonLabel(v.lang, code, v.reasonLabels[code])
+	return ReasonLabel(v.Lang, code, v.ReasonLabels[code])
 }
 
 // fetchReasonLabels ignores errors: the catalog's label is better than no page.
-func fetchReasonLabels(v *visit) map[string]string {
+func fetchReasonLabels(v *Visit) map[string]string {
 	labels := map[string]string{}
-	if v.merchant.ID() != "" {
-		if p, err := v.nextPolicy(); err == nil {
+	if v.Merchant.ID() != "" {
+		if p, err := v.NextPolicy(); err == nil {
 			maps.Copy(labels, p.ReasonLabels)
 		}
 		return labels
 	}
-	all, _ := v.api.Policies(v.Context())
+	all, _ := v.API.Policies(v.Context())
 	for _, published := range all.Policies {
-		p, _ := policyIn(&published)
+		p, _ := PolicyIn(&published)
 		for code, label := range p.ReasonLabels {
 			if other, seen := labels[code]; seen && other != label {
 				label = ""
@@ -64,28 +64,29 @@ func fetchReasonLabels(v *visit) map[string]string {
 	return labels
 }
 
-// reasonLabel prefers the everyday word for a built-in reason to the label that exports must keep.
-func reasonLabel(lang explain.Lang, code, policyLabel string) string {
+// ReasonLabel prefers the everyday word for a built-in reason to the label that exports must keep.
+func ReasonLabel(lang explain.Lang, code, policyLabel string) string {
 	label := explain.ReasonLabel(lang, code, policyLabel)
 	if short, ok := texts.In(string(lang)).Text("short.label.reason." + code); ok && strings.EqualFold(label, explain.Label(lang, explain.Reason, code)) {
 		label = short
 	}
-	return capital(lang, label)
+	return Capital(lang, label)
 }
 
-// reasonOption is a reason in a form.
-type reasonOption struct{ Code, Label string }
+// ReasonOption is a reason in a form.
+type ReasonOption struct{ Code, Label string }
 
-func reasonOptions(v *visit, codes []string) (all []reasonOption) {
+// ReasonOptions labels reason codes for a form.
+func ReasonOptions(v *Visit, codes []string) (all []ReasonOption) {
 	for _, code := range codes {
-		all = append(all, reasonOption{code, reasonName(v, code)})
+		all = append(all, ReasonOption{code, ReasonName(v, code)})
 	}
 	return all
 }
 
-// allowedReasons are the codes that the merchant's policy accepts.
-func allowedReasons(v *visit) ([]string, error) {
-	policy, err := v.nextPolicy()
+// AllowedReasons are the codes that the merchant's policy accepts.
+func AllowedReasons(v *Visit) ([]string, error) {
+	policy, err := v.NextPolicy()
 	if err != nil {
 		return nil, err
 	}
@@ -96,13 +97,13 @@ func allowedReasons(v *visit) ([]string, error) {
 var reasonCode = regexp.MustCompile(`[\w.-]+`)
 
 // policyChanges is policy.Diff with reasons named by their labels.
-func policyChanges(v *visit, was, is domain.Policy) []policy.Change {
+func policyChanges(v *Visit, was, is domain.Policy) []policy.Change {
 	codes := slices.Concat(was.ReasonsAllowed, was.ReasonsDenied, is.ReasonsAllowed, is.ReasonsDenied)
 	label := func(word string) string {
 		if !slices.Contains(codes, word) {
 			return word
 		}
-		return reasonLabel(v.lang, word, cmp.Or(is.ReasonLabels[word], was.ReasonLabels[word]))
+		return ReasonLabel(v.Lang, word, cmp.Or(is.ReasonLabels[word], was.ReasonLabels[word]))
 	}
 	only := func(these, others map[string]string) string {
 		var labels []string
@@ -113,7 +114,7 @@ func policyChanges(v *visit, was, is domain.Policy) []policy.Change {
 		}
 		return cmp.Or(strings.Join(labels, ", "), "–")
 	}
-	changes := policy.Diff(string(v.lang), was, is)
+	changes := policy.Diff(string(v.Lang), was, is)
 	for i := range changes {
 		switch c := &changes[i]; c.Key {
 		case "reasons_allowed", "reasons_denied":
@@ -128,8 +129,8 @@ func policyChanges(v *visit, was, is domain.Policy) []policy.Change {
 }
 
 // valueOf is one key of a policy in words.
-func valueOf(v *visit, p *domain.Policy, key string) string {
-	for _, line := range values(v, p) {
+func valueOf(v *Visit, p *domain.Policy, key string) string {
+	for _, line := range Values(v, p) {
 		if line.Key == key {
 			return line.Value
 		}
@@ -143,17 +144,17 @@ const reasonsInView = 4
 var commonReasons = []string{domain.ReasonPriceDifference, domain.ReasonShipping, domain.ReasonQuality}
 
 // isUsual holds for every reason of a shop that has few, or none of the common ones.
-func (p *payView) isUsual(r reasonOption) bool {
-	isCommon := func(r reasonOption) bool { return slices.Contains(commonReasons, r.Code) }
+func (p *payView) isUsual(r ReasonOption) bool {
+	isCommon := func(r ReasonOption) bool { return slices.Contains(commonReasons, r.Code) }
 	return isCommon(r) || r.Code == p.Reason || len(p.Reasons) <= reasonsInView || !slices.ContainsFunc(p.Reasons, isCommon)
 }
 
 // UsualReasons are in view on the Pay form.
-func (p *payView) UsualReasons() []reasonOption {
-	return slices.DeleteFunc(slices.Clone(p.Reasons), func(r reasonOption) bool { return !p.isUsual(r) })
+func (p *payView) UsualReasons() []ReasonOption {
+	return slices.DeleteFunc(slices.Clone(p.Reasons), func(r ReasonOption) bool { return !p.isUsual(r) })
 }
 
 // RareReasons are folded.
-func (p *payView) RareReasons() []reasonOption {
+func (p *payView) RareReasons() []ReasonOption {
 	return slices.DeleteFunc(slices.Clone(p.Reasons), p.isUsual)
 }

@@ -13,14 +13,14 @@ func TestPanelOutlastsARebuild(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	host, _ := newHost(t)
-	s := newPanelSite(t, host)
-	link := s.link("o1")
-	held, finish := rebuildingSite(t, s.site, 3, func(o *Options) { o.PanelOrigins = s.origins })
-	s.site = held
-	b := newHostTab(t, s, explain.English)
-	b.frame(host, link)
-	b.frameShows(message("problem.VIEW_BEHIND"))
+	host, _ := NewHost(t)
+	s := NewPanelSite(t, host)
+	link := s.Link("o1")
+	held, finish := rebuildingSite(t, s.Site, 3, func(o *Options) { o.PanelOrigins = s.Origins })
+	s.Site = held
+	b := NewHostTab(t, s, explain.English)
+	b.Frame(host, link)
+	b.FrameShows(Message("problem.VIEW_BEHIND"))
 	finish()
-	b.inFrame(`document.querySelector('form.payout')`)
+	b.InFrame(`document.querySelector('form.payout')`)
 }

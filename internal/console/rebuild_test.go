@@ -52,8 +52,8 @@ func (l heldLog) Subscribe(ctx context.Context, after eventstore.Position, f eve
 
 // rebuildingSite is another server on a site's ledger, whose views are rebuilt up to a position.
 // finish lets the rebuild end.
-func rebuildingSite(t *testing.T, s *site, at eventstore.Position, change func(*Options)) (_ *site, finish func()) {
-	o := s.options
+func rebuildingSite(t *testing.T, s *Site, at eventstore.Position, change func(*Options)) (_ *Site, finish func()) {
+	o := s.Options
 	log := heldLog{o.Store, at, make(chan struct{})}
 	o.Metrics, o.Exports = nil, t.TempDir()
 	o.Brief = false // getRoutes reads the OpenAPI document
@@ -65,15 +65,15 @@ func rebuildingSite(t *testing.T, s *site, at eventstore.Position, change func(*
 		t.Fatal(err)
 	}
 	server := api.New(o)
-	held, free := newConsole(t, server, change), newConsole(t, server, change)
-	held.viewWait = time.Millisecond // no wait can succeed
+	held, free := NewConsole(t, server, change), NewConsole(t, server, change)
+	held.ViewWait = time.Millisecond // no wait can succeed
 	var finished atomic.Bool
 	web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c := held
 		if finished.Load() {
 			c = free
 		}
-		c.Before(server).ServeHTTP(w, r.WithContext(workflow.WithWaitLimit(r.Context(), c.viewWait)))
+		c.Before(server).ServeHTTP(w, r.WithContext(workflow.WithWaitLimit(r.Context(), c.ViewWait)))
 	}))
 	t.Cleanup(func() {
 		web.Close()
@@ -81,7 +81,7 @@ func rebuildingSite(t *testing.T, s *site, at eventstore.Position, change func(*
 			t.Error(err)
 		}
 	})
-	return &site{World: s.World, Server: web, t: t}, sync.OnceFunc(func() {
+	return &Site{World: s.World, Server: web, T: t}, sync.OnceFunc(func() {
 		finished.Store(true)
 		close(log.released)
 	})
@@ -100,11 +100,11 @@ var (
 	instants = regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*|"request_id":"[^"]*"|Request ID \S+`)
 )
 
-func readPage(b *browser, path string) reading {
-	got := b.get(path)
-	text := markup.ReplaceAllString(mainPart.FindString(got.html), " ")
-	says := strings.Contains(text, english("problem.VIEW_BEHIND")) && strings.Contains(text, "% ready")
-	return reading{got.status, instants.ReplaceAllString(text, ""), says && got.status == 503 && got.header.Get("Refresh") != ""}
+func readPage(b *Browser, path string) reading {
+	got := b.Get(path)
+	text := markup.ReplaceAllString(mainPart.FindString(got.HTML), " ")
+	says := strings.Contains(text, English("problem.VIEW_BEHIND")) && strings.Contains(text, "% ready")
+	return reading{got.Status, instants.ReplaceAllString(text, ""), says && got.Status == 503 && got.Header.Get("Refresh") != ""}
 }
 
 // firstAllowed reads as the first of some callers who may.
@@ -118,20 +118,20 @@ func firstAllowed[C any](read func(C, string) reading, target string, callers ..
 	return got
 }
 
-func readRoute(s *site, target string) reading {
+func readRoute(s *Site, target string) reading {
 	read := func(token client.Token, target string) reading { return readRouteAs(s, token, target) }
 	return firstAllowed(read, target, apitest.Owner, apitest.Platform, apitest.Auditor, apitest.Agent, "processor::sandbox")
 }
 
-func readRouteAs(s *site, token client.Token, target string) reading {
-	r, err := http.NewRequestWithContext(s.t.Context(), http.MethodGet, s.URL+target, nil)
+func readRouteAs(s *Site, token client.Token, target string) reading {
+	r, err := http.NewRequestWithContext(s.T.Context(), http.MethodGet, s.URL+target, nil)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	r.Header.Set("Authorization", "Bearer "+string(token))
-	res, err := transport.RoundTrip(r)
+	res, err := Transport.RoundTrip(r)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	defer res.Body.Close()
 	if strings.HasPrefix(res.Header.Get("Content-Type"), "text/event-stream") { // it never ends
@@ -139,7 +139,7 @@ func readRouteAs(s *site, token client.Token, target string) reading {
 	}
 	body, err := io.ReadAll(res.Body)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	var p types.Problem
 	_ = json.Unmarshal(body, &p) // most responses are none
@@ -149,7 +149,7 @@ func readRouteAs(s *site, token client.Token, target string) reading {
 
 // getRoutes returns a target for each GET operation of the OpenAPI document, by its ID. A parameter
 // without a value gets its example.
-func getRoutes(s *site, values map[string]string) map[string]string {
+func getRoutes(s *Site, values map[string]string) map[string]string {
 	var doc struct {
 		Paths map[string]map[string]struct {
 			OperationID string
@@ -160,8 +160,8 @@ func getRoutes(s *site, values map[string]string) map[string]string {
 			}
 		}
 	}
-	if err := json.Unmarshal([]byte(s.browser().get("/openapi.json").html), &doc); err != nil {
-		s.t.Fatal(err)
+	if err := json.Unmarshal([]byte(s.Browser().Get("/openapi.json").HTML), &doc); err != nil {
+		s.T.Fatal(err)
 	}
 	targets := map[string]string{}
 	for path, methods := range doc.Paths {
@@ -191,17 +191,17 @@ func TestReadsDuringARebuild(t *testing.T) {
 		t.Skip("long: reads every route and page")
 	}
 	t.Parallel()
-	s, ctx := newSite(t), t.Context()
+	s, ctx := NewSite(t), t.Context()
 	must := func(_ any, err error) {
 		t.Helper()
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	early := s.pay("o1", "12.30")
-	half, err := s.options.Store.Tail(ctx)
+	early := s.Pay("o1", "12.30")
+	half, err := s.Options.Store.Tail(ctx)
 	must(nil, err)
-	late := s.pay("o2", "4.50")
+	late := s.Pay("o2", "4.50")
 	must(s.As(apitest.Owner).Merchant("m1").OpenDispute(ctx, early, "Nothing came"))
 	must(s.As(apitest.Platform).Merchant("m2").Put(ctx, types.MerchantPut{
 		Profile: types.MerchantProfile{Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"},
@@ -210,7 +210,7 @@ func TestReadsDuringARebuild(t *testing.T) {
 	held, finish := rebuildingSite(t, s, half, nil)
 
 	// Payouts go on: this one is requested, confirmed and paid by the server that rebuilds.
-	amy, err := client.New(held.URL, client.Options{Tokens: apitest.Agent, Transport: transport})
+	amy, err := client.New(held.URL, client.Options{Tokens: apitest.Agent, Transport: Transport})
 	must(nil, err)
 	asked, err := amy.Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "shipping", OrderNo: "o3"})
 	must(nil, err)
@@ -223,7 +223,7 @@ func TestReadsDuringARebuild(t *testing.T) {
 	})
 
 	reads := map[string]func() reading{}
-	agent, owner, platform, auditor := held.as(apitest.Agent), held.as(apitest.Owner), held.as(apitest.Platform), held.as(apitest.Auditor)
+	agent, owner, platform, auditor := held.BrowserAs(apitest.Agent), held.BrowserAs(apitest.Owner), held.BrowserAs(apitest.Platform), held.BrowserAs(apitest.Auditor)
 	for order, payout := range map[string]string{"o1": early, "o2": late} {
 		values := map[string]string{"merchant": "m1", "agent": "amy", "payout": payout, "dispute": early + "-D1", "order": order, "policy": "standard"}
 		for id, target := range getRoutes(held, values) {
@@ -231,11 +231,11 @@ func TestReadsDuringARebuild(t *testing.T) {
 				reads[target] = func() reading { return readRoute(held, target) }
 			}
 		}
-		for _, p := range allPages() {
-			if p.name == "health" { // likewise
+		for _, p := range AllPages() {
+			if p.Name == "health" { // likewise
 				continue
 			}
-			path := strings.NewReplacer(samplePayout, payout, "o1", order).Replace(Root + sample.Replace(p.path))
+			path := strings.NewReplacer(SamplePayout, payout, "o1", order).Replace(Root + Sample.Replace(p.Path))
 			reads[path+" for all merchants"] = func() reading { return readPage(platform, path) }
 			reads[path] = func() reading {
 				return firstAllowed(readPage, path+"?merchant=m1", owner, platform, auditor)
@@ -245,7 +245,7 @@ func TestReadsDuringARebuild(t *testing.T) {
 			reads[path+" as an agent"] = func() reading { return readPage(agent, Root+path) }
 		}
 	}
-	if got := readPage(platform, Root+healthPage.path); got.status != http.StatusOK {
+	if got := readPage(platform, Root+HealthPage.Path); got.status != http.StatusOK {
 		t.Errorf("Health during the rebuild: %d %s", got.status, got.content)
 	}
 	names := slices.Sorted(maps.Keys(reads))
@@ -283,20 +283,20 @@ func TestReadsDuringARebuild(t *testing.T) {
 // Whether an administrator may approve their own payout depends on the number of merchants.
 func TestSoleOwnerApprovesDuringARebuild(t *testing.T) {
 	t.Parallel()
-	s, ctx := &formSite{site: newSite(t)}, t.Context()
-	s.addAdministrator()
-	admin := s.As(s.sessions[0])
-	s.must(admin.Merchant("m1").AssumeOwnership(ctx))
+	s, ctx := &FormSite{Site: NewSite(t)}, t.Context()
+	s.AddAdministrator()
+	admin := s.As(s.Sessions[0])
+	s.Must(admin.Merchant("m1").AssumeOwnership(ctx))
 	session, err := admin.SwitchRole(ctx, types.RoleSwitch{Role: "owner", Merchant: "m1"})
-	s.must(nil, err)
-	policy := s.latestPolicy()
+	s.Must(nil, err)
+	policy := s.LatestPolicy()
 	policy.OwnerSelfApproval = domain.SelfApprovalSole
-	s.publish(func(p *domain.Policy) { *p = policy })
-	own := s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1"})
+	s.Publish(func(p *domain.Policy) { *p = policy })
+	own := s.Ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1"})
 
-	held, _ := rebuildingSite(t, s.site, 3, nil)
-	owner, err := client.New(held.URL, client.Options{Tokens: client.Token(session.Token), Transport: transport})
-	s.must(nil, err)
-	s.must(owner.Merchant("m1").Approve(ctx, own.PayoutNo, ""))
-	s.awaitStatus(own.PayoutNo, "AWAITING_SMS")
+	held, _ := rebuildingSite(t, s.Site, 3, nil)
+	owner, err := client.New(held.URL, client.Options{Tokens: client.Token(session.Token), Transport: Transport})
+	s.Must(nil, err)
+	s.Must(owner.Merchant("m1").Approve(ctx, own.PayoutNo, ""))
+	s.AwaitStatus(own.PayoutNo, "AWAITING_SMS")
 }

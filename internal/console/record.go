@@ -14,34 +14,35 @@ import (
 )
 
 // recordHandler is the one page of a payout or refused request: its state, the next action, and its history.
-var recordHandler = handler{
-	of: &recordPage,
-	actions: []string{
+var recordHandler = Handler{
+	Of: &RecordPage,
+	Actions: []string{
 		"confirm", "resend", "cancel", "approve", "reject", "show", "revoke", "reissue",
 		"dispute", "attach", "receipt", "paid", "failed", "returned", "reveal", "close_unpaid",
 		"not_returned", "arrived", "paid_back", "not_received", "wrong_payee", "informed",
 	},
-	forwarded: "ask",
-	get:       showRecord,
-	post:      func(v *visit) (any, error) { return orShow(v, showRecord)(actOnRecord(v, v.PathValue("payout"))) },
+	Forwarded: "ask",
+	Get:       showRecord,
+	Post:      func(v *Visit) (any, error) { return OrShow(v, showRecord)(actOnRecord(v, v.PathValue("payout"))) },
 }
 
-func payoutAddress(no string) string { return Root + "/records/" + escape(no) }
+// PayoutAddress is that of a payout's page.
+func PayoutAddress(no string) string { return Root + "/records/" + Escape(no) }
 
 // toPayout redirects a former address of a payout. A form that was still open is sent on.
 func toPayout(w http.ResponseWriter, r *http.Request) {
-	http.Redirect(w, r, strings.TrimSuffix(payoutAddress(r.PathValue("payout"))+"?"+r.URL.RawQuery, "?"), http.StatusTemporaryRedirect)
+	http.Redirect(w, r, strings.TrimSuffix(PayoutAddress(r.PathValue("payout"))+"?"+r.URL.RawQuery, "?"), http.StatusTemporaryRedirect)
 }
 
 type recordView struct {
 	types.Payout
-	State  *paymentView
+	State  *PaymentView
 	Link   claimLinkView
 	Task   types.Task // of its approval or review, if it awaits one
 	Goods  string
 	Story  string // the sentence about its promise
 	NoteBy string
-	Form   *form
+	Form   *Form
 
 	Unpaid       unpaidView
 	PhotosFailed bool // the Pay form could not attach its photos
@@ -52,11 +53,11 @@ type recordView struct {
 	Steps    []storyStep // all of its own
 	Timeline []storyStep
 	Dispute  string  // the open one
-	Due      *moment // to answer it
+	Due      *Moment // to answer it
 
-	Cases     []caseRow
+	Cases     []CaseRow
 	Opening   *caseOpening // nil unless the person can open a case now
-	Files     *attachmentsView
+	Files     *AttachmentsView
 	PassOn    bool   // an agent can report that it has not reached the customer
 	Inform    bool   // the person's To do asks them to tell the customer
 	Tell      bool   // somebody may tell what became of it
@@ -70,11 +71,11 @@ type recordView struct {
 	pseudonym string // of the customer
 }
 
-func (r *recordView) title(v *visit) string { return v.say("record.title", "no", r.PayoutNo) }
+func (r *recordView) PageTitle(v *Visit) string { return v.Say("record.title", "no", r.PayoutNo) }
 
-func (r *recordView) number() string { return r.PayoutNo }
+func (r *recordView) ShownNumber() string { return r.PayoutNo }
 
-func showRecord(v *visit) (any, error) {
+func showRecord(v *Visit) (any, error) {
 	view, err := newRecordView(v, v.PathValue("payout"))
 	if view == nil {
 		return nil, err
@@ -82,26 +83,26 @@ func showRecord(v *visit) (any, error) {
 	return view, err
 }
 
-func newRecordView(v *visit, no string) (*recordView, error) {
-	state, err := payment(v, no)
+func newRecordView(v *Visit, no string) (*recordView, error) {
+	state, err := Payment(v, no)
 	if err != nil {
 		return nil, err
 	}
 	p := state.Payout
-	view := &recordView{Payout: p, State: state, Link: claimLink(v, &p), Form: v.newForm(), Unpaid: newUnpaidView(v, &p)}
-	view.Story, view.NoteBy = shopSentence(v, &p), noteAuthor(v, &p)
+	view := &recordView{Payout: p, State: state, Link: claimLink(v, &p), Form: v.NewForm(), Unpaid: newUnpaidView(v, &p)}
+	view.Story, view.NoteBy = shopSentence(v, &p), NoteAuthor(v, &p)
 	view.PhotosFailed = v.URL.Query().Get("photos") == "failed"
 	state.SendsLink = view.Link.Show
 	if p.Status == string(domain.Refused) {
-		state.Why = earlierCause(v, &p)
+		state.Why = EarlierCause(v, &p)
 	}
-	if v.isForwarded() && p.Waiting != nil && v.isCaller(p.RequestedBy) {
+	if v.IsForwarded() && p.Waiting != nil && v.IsCaller(p.RequestedBy) {
 		state.Typed = typedAccount(v)
 	}
-	if view.next(v); v.panel != nil {
+	if view.next(v); v.Panel != nil {
 		return view, nil
 	}
-	happened, err := v.merchant.PayoutEvents(v.Context(), no)
+	happened, err := v.Merchant.PayoutEvents(v.Context(), no)
 	if err != nil {
 		return nil, err
 	}
@@ -121,10 +122,10 @@ func newRecordView(v *visit, no string) (*recordView, error) {
 		case domain.DisputeOpened:
 			view.Dispute, view.Due = e.Dispute, nil
 			if !e.AnswerBy.IsZero() {
-				view.Due = v.at(&e.AnswerBy)
+				view.Due = v.At(&e.AnswerBy)
 			}
 		case domain.DisputeJoined:
-			view.Due = cmp.Or(v.at(&e.AnswerBy), view.Due)
+			view.Due = cmp.Or(v.At(&e.AnswerBy), view.Due)
 		case domain.PayoutPaid:
 			view.RailID = e.RailID
 		case domain.DisputeResolved:
@@ -135,18 +136,18 @@ func newRecordView(v *visit, no string) (*recordView, error) {
 		return nil, err
 	}
 	view.Warnings = newWarnings(v, &p)
-	view.Goods = goodsOf(v, &p)
-	tasks, _ := v.readTasks(briefTasks, client.DetailsOf(p.PayoutNo)) // the menu reports a failure
+	view.Goods = GoodsOf(v, &p)
+	tasks, _ := v.ReadTasks(BriefTasks, client.DetailsOf(p.PayoutNo)) // the menu reports a failure
 	if i := slices.IndexFunc(tasks.Tasks, func(t types.Task) bool { return isJudged(&t) && t.PayoutNo == p.PayoutNo }); i >= 0 {
 		view.Task = tasks.Tasks[i]
-		row := newTaskRow(v, view.Task)
+		row := NewTaskRow(v, view.Task)
 		row.Payout = &p
 		state.Doubts = row.Doubts()
 	}
 	if state.Approve {
-		state.TypedOrder = typedOrderLines(v, &view.Task, state.Wait.Over)
+		state.TypedOrder = TypedOrderLines(v, &view.Task, state.Wait.Over)
 		if view.Task.TypedOrder != nil && !view.Task.Blocked {
-			state.Less = payLessAddress(v, p.OrderNo, p.PayoutNo)
+			state.Less = PayLessAddress(v, p.OrderNo, p.PayoutNo)
 		}
 	}
 	for _, t := range tasks.Tasks {
@@ -166,12 +167,12 @@ func newRecordView(v *visit, no string) (*recordView, error) {
 // isJudged reports whether a task asks somebody to approve or review its payout.
 func isJudged(t *types.Task) bool { return t.Kind == todo.Approval || t.Kind == todo.Review }
 
-// goodsOf reads only a stored order: opening a payout must not depend on the shop's server.
-func goodsOf(v *visit, p *types.Payout) string {
+// GoodsOf reads only a stored order: opening a payout must not depend on the shop's server.
+func GoodsOf(v *Visit, p *types.Payout) string {
 	if p.OrderNo == "" {
 		return ""
 	}
-	found, _ := v.merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: 1})
+	found, _ := v.Merchant.SearchOrders(v.Context(), p.OrderNo, client.Page{Limit: 1})
 	if len(found.Orders) == 0 || found.Orders[0].OrderNo != p.OrderNo {
 		return ""
 	}
@@ -179,13 +180,13 @@ func goodsOf(v *visit, p *types.Payout) string {
 }
 
 // addFiles gives a supervisor only the photos of what they approve.
-func (r *recordView) addFiles(v *visit) error {
-	manages := v.caller.Role != string(domain.RoleAgent) || v.isCaller(r.RequestedBy)
+func (r *recordView) addFiles(v *Visit) error {
+	manages := v.Caller.Role != string(domain.RoleAgent) || v.IsCaller(r.RequestedBy)
 	sees := manages || r.State.Approve
-	if !sees || !v.can("list-attachments") {
+	if !sees || !v.Can("list-attachments") {
 		return nil
 	}
-	files, err := attachments(v, r.PayoutNo, "", true)
+	files, err := Attachments(v, r.PayoutNo, "", true)
 	if err != nil {
 		return err
 	}
@@ -199,7 +200,7 @@ func (r *recordView) addFiles(v *visit) error {
 	if r.Waiting == nil {
 		return nil
 	}
-	earlier, err := picturesOfReplaced(v, &r.Payout)
+	earlier, err := PicturesOfReplaced(v, &r.Payout)
 	r.State.Pictures = append(r.State.Pictures, earlier...)
 	return err
 }
@@ -214,42 +215,42 @@ func (r *recordView) IsPlain() bool {
 func (r *recordView) PaidByAnother() bool { return promise.PaidByAnother(r.Promise, r.PayoutNo) }
 
 // shopSentence is the promise's sentence, or a shop's words if a failed transfer was simply paid again.
-func shopSentence(v *visit, p *types.Payout) string {
+func shopSentence(v *Visit, p *types.Payout) string {
 	arrived := promise.ArrivedAfterFailure(p.Promise)
 	if arrived == "" {
-		return promiseSentence(v, p, promise.Wording{})
+		return PromiseSentence(v, p, promise.Wording{})
 	}
-	money, _ := showMoney(p.Promise.Received) // the API wrote it
+	money, _ := ShowMoney(p.Promise.Received) // the API wrote it
 	if arrived == p.PayoutNo {
-		return v.say("record.resent.arrived", "money", money)
+		return v.Say("record.resent.arrived", "money", money)
 	}
-	return v.say("record.resent.failed", "money", money)
+	return v.Say("record.resent.failed", "money", money)
 }
 
-func (r *recordView) offerReveal(v *visit, customer *domain.Subject) {
+func (r *recordView) offerReveal(v *Visit, customer *domain.Subject) {
 	if customer != nil && customer.Pseudonym != "" {
-		r.pseudonym, r.CanReveal = customer.Pseudonym, v.can("reveal-personal-data")
+		r.pseudonym, r.CanReveal = customer.Pseudonym, v.Can("reveal-personal-data")
 	}
 }
 
 // addCases lists the payout's cases, and takes a complaint once the payout has ended. It joins an open case.
-func (r *recordView) addCases(v *visit) (err error) {
-	if v.caller.Role == string(domain.RoleAgent) {
-		r.PassOn = r.State.Paid != nil && !r.MaybePaidBack && r.Dispute == "" && v.can("open-dispute") && v.open(&payPage)
-	} else if v.can("open-dispute") && !slices.Contains(openStates(), r.Status) {
+func (r *recordView) addCases(v *Visit) (err error) {
+	if v.Caller.Role == string(domain.RoleAgent) {
+		r.PassOn = r.State.Paid != nil && !r.MaybePaidBack && r.Dispute == "" && v.Can("open-dispute") && v.Open(&PayPage)
+	} else if v.Can("open-dispute") && !slices.Contains(OpenStates(), r.Status) {
 		if r.Opening, err = newCaseOpening(v); err != nil {
 			return err
 		}
 	}
-	moneyOut := r.Status == string(domain.Paid) && amountOf(r.Recovered) != r.Money.Amount
+	moneyOut := r.Status == string(domain.Paid) && AmountOf(r.Recovered) != r.Money.Amount
 	unexplained := r.Status == string(domain.Returned) && r.MaybePaidBack
-	r.PaidBack = (moneyOut || unexplained) && r.Dispute == "" && v.can("record-recovery")
-	if !v.open(&casePage) {
+	r.PaidBack = (moneyOut || unexplained) && r.Dispute == "" && v.Can("record-recovery")
+	if !v.Open(&CasePage) {
 		return nil
 	}
-	found, err := v.merchant.DisputesPage(v.Context(), client.DisputeFilter{Payout: r.PayoutNo}, client.Page{Limit: casesShown})
+	found, err := v.Merchant.DisputesPage(v.Context(), client.DisputeFilter{Payout: r.PayoutNo}, client.Page{Limit: CasesShown})
 	for _, d := range found.Disputes {
-		r.Cases = append(r.Cases, newCaseRow(v, d))
+		r.Cases = append(r.Cases, NewCaseRow(v, d))
 	}
 	return err
 }
@@ -268,10 +269,10 @@ func (r *recordView) MayHaveArrived() bool { return r.Misdirected && r.Recovered
 func (*recordView) Repayers() []string { return domain.Repayers() }
 
 // next says what the person can do about it.
-func (r *recordView) next(v *visit) {
+func (r *recordView) next(v *Visit) {
 	switch domain.PayoutState(r.Status) {
 	case domain.Authorized, domain.Submitted, domain.Unknown, domain.Paid, domain.Returned:
-		r.Tell = claimDeadline(v, &r.Payout) == nil && v.can("resolve-payout")
+		r.Tell = claimDeadline(v, &r.Payout) == nil && v.Can("resolve-payout")
 	}
-	r.Orders, r.Replay, r.Evidence = v.can("request-payout"), v.can("replay-payout"), v.open(&evidencePage)
+	r.Orders, r.Replay, r.Evidence = v.Can("request-payout"), v.Can("replay-payout"), v.Open(&EvidencePage)
 }

@@ -14,13 +14,13 @@ import (
 
 // storyStep is something that happened.
 type storyStep struct {
-	Folded   []ruleBox // see problemBox
-	At       *moment
-	Recorded *moment // when it was written down, where that was much later
+	Folded   []RuleBox // see problemBox
+	At       *Moment
+	Recorded *Moment // when it was written down, where that was much later
 	By       string
 	What     string
 	Original string // What, with the provider's own name, code and words
-	Rules    []ruleBox
+	Rules    []RuleBox
 	Position int64
 	Tone     string
 	Payout   string // if it is about another payout of the promise
@@ -33,7 +33,7 @@ type storyStep struct {
 const payoutsInTimeline = 4
 
 // addTimeline tells the promise's history: the payout's steps, and those of the others that the person may see.
-func (r *recordView) addTimeline(v *visit) error {
+func (r *recordView) addTimeline(v *Visit) error {
 	r.Timeline = slices.Clone(r.Steps)
 	var others []types.PromisePayout
 	if r.Promise != nil {
@@ -58,9 +58,9 @@ func (r *recordView) addTimeline(v *visit) error {
 	return nil
 }
 
-func stepsOfOther(v *visit, p *types.Payout) (steps []storyStep, err error) {
-	happened, err := v.merchant.PayoutEvents(v.Context(), p.PayoutNo)
-	if status := statusOf(err); status == http.StatusForbidden || status == http.StatusNotFound {
+func stepsOfOther(v *Visit, p *types.Payout) (steps []storyStep, err error) {
+	happened, err := v.Merchant.PayoutEvents(v.Context(), p.PayoutNo)
+	if status := StatusOf(err); status == http.StatusForbidden || status == http.StatusNotFound {
 		return nil, nil
 	}
 	if err != nil {
@@ -97,10 +97,10 @@ func isSMSFailure(event domain.Event) bool {
 }
 
 // newStep puts an event into words.
-func newStep(v *visit, e *types.Event, about *types.Payout) (storyStep, domain.Event, error) {
-	step := storyStep{At: v.at(e.EffectiveAt), By: who(v, e.Actor), Position: e.Position}
+func newStep(v *Visit, e *types.Event, about *types.Payout) (storyStep, domain.Event, error) {
+	step := storyStep{At: v.At(e.EffectiveAt), By: Who(v, e.Actor), Position: e.Position}
 	if e.EffectiveAt != nil && e.RecordedAt != nil && e.RecordedAt.Sub(*e.EffectiveAt) > lateRecord {
-		step.Recorded = v.at(e.RecordedAt)
+		step.Recorded = v.At(e.RecordedAt)
 	}
 	event, err := domain.Decode(e.Type, e.Version, e.Data)
 	if err != nil {
@@ -110,19 +110,19 @@ func newStep(v *visit, e *types.Event, about *types.Payout) (storyStep, domain.E
 	_, step.smsSent = event.(domain.SMSSent)
 	actor := domain.ParseActor(e.Actor)
 	facts := explain.FactsOf(event, actor)
-	if actor.Role == domain.RoleOwner && v.about.FormerOwners != nil && v.withOwnerID(e.Actor) != "owner/"+v.about.Owner {
+	if actor.Role == domain.RoleOwner && v.About.FormerOwners != nil && v.WithOwnerID(e.Actor) != "owner/"+v.About.Owner {
 		facts.Actor.Role = explain.FormerOwner
 	}
-	step.Original = amounts(explain.Step(v.lang, facts, v.zone))
-	if v.lang != explain.English && isSMSFailure(event) { // the administrator needs the provider's own words
+	step.Original = Amounts(explain.Step(v.Lang, facts, v.Zone))
+	if v.Lang != explain.English && isSMSFailure(event) { // the administrator needs the provider's own words
 		step.Original += " · " + facts.Why
 	}
-	if isOwnerAsAdministrator(v, e.Actor) {
+	if IsOwnerAsAdministrator(v, e.Actor) {
 		facts.Actor.Role = domain.RoleOwner
-	} else if e.Actor == firstAdministrator {
+	} else if e.Actor == FirstAdministrator {
 		facts.Actor.Role = "administrator" // selects the message actor.administrator
 	}
-	step.What = v.local(explain.Step(v.lang, withoutCodes(v, facts, event, actor), v.zone))
+	step.What = v.Local(explain.Step(v.Lang, withoutCodes(v, facts, event, actor), v.Zone))
 	if requested, ok := event.(domain.PayoutRequested); ok && requested.Confirm != domain.ConfirmRecovered {
 		step.What = requestedWords(v, &requested)
 	}
@@ -151,10 +151,10 @@ func newStep(v *visit, e *types.Event, about *types.Payout) (storyStep, domain.E
 	case domain.PayoutFailed, domain.PayoutReturned, domain.TransferRejected, domain.PayoutOutcomeUnknown, domain.SMSSendFailed, domain.SMSNotDelivered, domain.SMSChallengeLocked, domain.DisputeOpened:
 		step.Tone = "bad"
 	}
-	describe := func(failures []domain.Failure) (rules []ruleBox) {
+	describe := func(failures []domain.Failure) (rules []RuleBox) {
 		for _, f := range failures {
-			words := explain.Failure(v.lang, f, explain.Context{Merchant: v.shopName(), Payout: about.PayoutNo, Order: about.OrderNo, Agent: actor.ID, Zone: v.zone})
-			rules = append(rules, ruleBox{Title: explain.Title(v.lang, f.Rule), What: capital(v.lang, v.local(words.What)), Why: amounts(words.Why)})
+			words := explain.Failure(v.Lang, f, explain.Context{Merchant: v.ShopName(), Payout: about.PayoutNo, Order: about.OrderNo, Agent: actor.ID, Zone: v.Zone})
+			rules = append(rules, RuleBox{Title: explain.Title(v.Lang, f.Rule), What: Capital(v.Lang, v.Local(words.What)), Why: Amounts(words.Why)})
 		}
 		return rules
 	}
@@ -163,16 +163,16 @@ func newStep(v *visit, e *types.Event, about *types.Payout) (storyStep, domain.E
 }
 
 // requestedWords leaves the wallet's and the quota's bookkeeping to storyStep.Original.
-func requestedWords(v *visit, e *domain.PayoutRequested) string {
+func requestedWords(v *Visit, e *domain.PayoutRequested) string {
 	if e.Replaces != "" {
-		return v.say("record.step.replacement", "money", amounts(e.Money.String()))
+		return v.Say("record.step.replacement", "money", Amounts(e.Money.String()))
 	}
-	return v.say("record.step.requested", "money", amounts(e.Money.String()))
+	return v.Say("record.step.requested", "money", Amounts(e.Money.String()))
 }
 
 // withoutCodes leaves references, digests and a provider's own words to storyStep.Original.
-func withoutCodes(v *visit, facts explain.Facts, event domain.Event, actor domain.Actor) explain.Facts {
-	lang := string(v.lang)
+func withoutCodes(v *Visit, facts explain.Facts, event domain.Event, actor domain.Actor) explain.Facts {
+	lang := string(v.Lang)
 	switch event.(type) {
 	case domain.FileAttached, domain.PayoutAuthorized, domain.PayoutSubmitted:
 		facts.Reference = ""
@@ -181,7 +181,7 @@ func withoutCodes(v *visit, facts explain.Facts, event domain.Event, actor domai
 	if facts.Rail != "" && actor.Role == domain.RoleProcessor && needsNoQuote {
 		facts.Why, facts.Link = "", ""
 	}
-	if v.lang != explain.English && actor.Role == domain.RoleProcessor && facts.Why != "" {
+	if v.Lang != explain.English && actor.Role == domain.RoleProcessor && facts.Why != "" {
 		facts.Why = withoutEnglishAdvice(lang, event, facts.Why)
 	}
 	facts.Code = railtext.Code(lang, facts.Code)
@@ -205,9 +205,9 @@ func withoutEnglishAdvice(lang string, event domain.Event, why string) string {
 		return why
 	}
 	switch sentence := railtext.Sentence(why); {
-	case startsInChinese(why):
+	case StartsInChinese(why):
 		return why
-	case startsInChinese(sentence):
+	case StartsInChinese(sentence):
 		return sentence
 	case cause != "":
 		return railtext.Cause(lang, cause)

@@ -28,12 +28,12 @@ func TestTimelineEndsWithTheSentSMSOnlyWhileItsCodeIsAwaited(t *testing.T) {
 
 func TestFailedAttemptsAccountIsMarked(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	first := s.sendToCard("", "7001", "6.00", "6200000000000013", "PAID")
-	s.giveBack(first)
-	s.upToDate(apitest.Owner).get(payoutAddress(first)).lacks(t, english("record.payee.missed"))
-	second := s.send(types.PayoutRequest{OrderNo: "7001", Money: apitest.CNY("6.00"), Reason: "quality", Replaces: first, Payee: "bank:6200000000000021, 林梅"}, "PAID")
-	owner := s.upToDate(apitest.Owner)
-	owner.get(payoutAddress(first)).has(t, english("record.payee.missed"))
-	owner.get(payoutAddress(second)).lacks(t, english("record.payee.missed"))
+	s := NewTypingShop(t)
+	first := s.SendToCard("", "7001", "6.00", "6200000000000013", "PAID")
+	s.GiveBack(first)
+	s.UpToDate(apitest.Owner).Get(PayoutAddress(first)).Lacks(t, English("record.payee.missed"))
+	second := s.Send(types.PayoutRequest{OrderNo: "7001", Money: apitest.CNY("6.00"), Reason: "quality", Replaces: first, Payee: "bank:6200000000000021, 林梅"}, "PAID")
+	owner := s.UpToDate(apitest.Owner)
+	owner.Get(PayoutAddress(first)).Has(t, English("record.payee.missed"))
+	owner.Get(PayoutAddress(second)).Lacks(t, English("record.payee.missed"))
 }

@@ -11,32 +11,32 @@ import (
 
 // recordsHandler lists payouts and refused requests. Its address is the filter, so that it can
 // be kept, sent to a colleague and gone back to.
-var recordsHandler = handler{of: &recordsPage, get: showRecords}
+var recordsHandler = Handler{Of: &RecordsPage, Get: showRecords}
 
-// recordsShown is how many are on one page: enough to look through, and far below what a
+// RecordsShown is how many are on one page: enough to look through, and far below what a
 // phone takes long to load.
-const recordsShown = 50
+const RecordsShown = 50
 
 type recordsView struct {
-	Filter   recordFilter
-	Scopes   []choice // only for all merchants
-	Groups   []choice // of states, as links
-	Applied  []choice
-	Reasons  []reasonOption
+	Filter   RecordFilter
+	Scopes   []Choice // only for all merchants
+	Groups   []Choice // of states, as links
+	Applied  []Choice
+	Reasons  []ReasonOption
 	Agents   []string
-	Rows     []recordRow
-	Pager    *pager
-	Head     *tableHead
+	Rows     []RecordRow
+	Pager    *Pager
+	Head     *TableHead
 	Booked   string // address of the list behind net paid, if that is another one
 	Customer *customerCard
-	Orders   []choice // see ordersMeant
+	Orders   []Choice // see ordersMeant
 	Pay      bool     // the person may request a payout
 }
 
-// recordRow is one payout.
-type recordRow struct {
+// RecordRow is one payout.
+type RecordRow struct {
 	types.Payout
-	Asked *moment
+	Asked *Moment
 	By    string
 	Href  string
 	Rule  string // that refused it
@@ -44,20 +44,21 @@ type recordRow struct {
 	Shop  string // its merchant, in a list of several
 }
 
-func recordRows(v *visit, payouts []types.Payout) (rows []recordRow) {
-	profiles := merchantProfiles{}
+// RecordRows describes payouts for a list.
+func RecordRows(v *Visit, payouts []types.Payout) (rows []RecordRow) {
+	profiles := MerchantProfiles{}
 	for _, p := range payouts {
-		rows = append(rows, recordRow{Payout: p, Asked: on(v.at(p.RequestedAt), p.RequestedDay), By: requester(v, &p), Href: Root + "/records/" + escape(p.PayoutNo)})
+		rows = append(rows, RecordRow{Payout: p, Asked: On(v.At(p.RequestedAt), p.RequestedDay), By: Requester(v, &p), Href: Root + "/records/" + Escape(p.PayoutNo)})
 		row := &rows[len(rows)-1]
 		if p.Status == string(domain.Refused) {
-			row.Rule = ruleName(v, p.DecidingRule)
+			row.Rule = RuleName(v, p.DecidingRule)
 		}
 		if p.Owed != nil {
 			row.Debt = debtInWords(v, &p)
 		}
-		if v.coversCurrency() {
-			name, there := profiles.visit(v, p.Merchant)
-			row.Shop, row.Asked = name, on(there.at(p.RequestedAt), p.RequestedDay)
+		if v.CoversCurrency() {
+			name, there := profiles.Visit(v, p.Merchant)
+			row.Shop, row.Asked = name, On(there.At(p.RequestedAt), p.RequestedDay)
 		}
 	}
 	return rows
@@ -66,16 +67,16 @@ func recordRows(v *visit, payouts []types.Payout) (rows []recordRow) {
 // recordColumns are the columns of the list, by the names that exports have.
 var recordColumns = []string{"order_no", "customer_account", "amount", "status", "reason", "requested_at", "requested_by"}
 
-// choice is a link that stands for a part of what there is.
-type choice struct {
+// Choice is a link that stands for a part of what there is.
+type Choice struct {
 	Name, Href string
 	Here       bool
 }
 
-// stateGroups are what people ask for: by the state, in the order of the tabs.
-var stateGroups = []struct {
-	name   string
-	states []string
+// StateGroups are what people ask for: by the state, in the order of the tabs.
+var StateGroups = []struct {
+	Name   string
+	States []string
 }{
 	{"all", nil},
 	{"open", []string{"REQUESTED", "AWAITING_SMS", "AWAITING_APPROVAL", "AUTHORIZED", "SUBMITTED", "UNKNOWN"}},
@@ -84,81 +85,81 @@ var stateGroups = []struct {
 	{"refused", []string{"REFUSED"}},
 }
 
-func showRecords(v *visit) (any, error) {
-	view := &recordsView{Filter: newRecordFilter(v), Pay: v.open(&payPage)}
+func showRecords(v *Visit) (any, error) {
+	view := &recordsView{Filter: NewRecordFilter(v), Pay: v.Open(&PayPage)}
 	f := &view.Filter
-	for _, g := range stateGroups {
+	for _, g := range StateGroups {
 		other := *f
-		other.Status, other.Unpaid = g.states, ""
-		here := f.Unpaid == "" && slices.Equal(f.Status, g.states)
-		view.Groups = append(view.Groups, choice{v.say("records.group." + g.name), v.URL.Path + other.query(), here})
+		other.Status, other.Unpaid = g.States, ""
+		here := f.Unpaid == "" && slices.Equal(f.Status, g.States)
+		view.Groups = append(view.Groups, Choice{Name: v.Say("records.group." + g.Name), Href: v.URL.Path + other.Query(), Here: here})
 	}
 	unpaid := *f
 	unpaid.Status, unpaid.Unpaid = nil, "yes"
-	view.Groups = append(view.Groups, choice{v.say("todo.unpaid"), v.URL.Path + unpaid.query(), f.Unpaid != ""})
-	all := v.coversCurrency()
+	view.Groups = append(view.Groups, Choice{Name: v.Say("todo.unpaid"), Href: v.URL.Path + unpaid.Query(), Here: f.Unpaid != ""})
+	all := v.CoversCurrency()
 	if all { // no merchant's policy or currency applies
-		v.deciding, v.about.Profile.Currency = &domain.Policy{}, f.Currency
-		currencies, err := allCurrencies(v)
+		v.Deciding, v.About.Profile.Currency = &domain.Policy{}, f.Currency
+		currencies, err := AllCurrencies(v)
 		if err != nil {
 			return nil, err
 		}
-		view.Scopes = v.scopes(currencies)
+		view.Scopes = v.Scopes(currencies)
 	}
 	view.Applied = applied(f, v)
-	reasons, err := allowedReasons(v)
+	reasons, err := AllowedReasons(v)
 	if err != nil {
 		return nil, err
 	}
-	requested, err := covered(v).Statistics(v.Context(), client.StatisticsFilter{By: "reason", Currency: f.Currency})
+	requested, err := Covered(v).Statistics(v.Context(), client.StatisticsFilter{By: "reason", Currency: f.Currency})
 	if err == nil { // an import or an earlier policy may have had other reasons; without them the list still works
 		for _, g := range requested.Groups[:min(len(requested.Groups), reasonsOffered)] {
-			reasons = withThe(g.Group, reasons...)
+			reasons = WithThe(g.Group, reasons...)
 		}
 	}
-	view.Reasons = reasonOptions(v, withThe(f.Reason, reasons...))
-	if !all && v.can("list-agents") {
-		agents, err := v.merchant.Agents(v.Context())
+	view.Reasons = ReasonOptions(v, WithThe(f.Reason, reasons...))
+	if !all && v.Can("list-agents") {
+		agents, err := v.Merchant.Agents(v.Context())
 		if err != nil {
 			return view, err
 		}
-		view.Agents = []string{ownerName(v)}
+		view.Agents = []string{OwnerName(v)}
 		for _, a := range agents.Agents[:min(len(agents.Agents), agentsOffered)] {
 			view.Agents = append(view.Agents, a.ID)
 		}
 	}
-	asked, err := f.ask(v)
+	asked, err := f.Ask(v)
 	if err != nil {
 		return view, err
 	}
 	asked.Totals = true
-	page, err := covered(v).PayoutsPage(v.Context(), asked, client.Page{Limit: recordsShown, Cursor: v.FormValue("cursor")})
+	page, err := Covered(v).PayoutsPage(v.Context(), asked, client.Page{Limit: RecordsShown, Cursor: v.FormValue("cursor")})
 	if err != nil {
 		return view, err
 	}
 	if len(page.Payouts) == 0 {
 		var isCertain bool
 		if view.Orders, isCertain = ordersMeant(v, *f); isCertain {
-			return redirect(view.Orders[0].Href), nil
+			return Redirect(view.Orders[0].Href), nil
 		}
 	}
-	view.Rows, view.Pager, view.Head = recordRows(v, page.Payouts), v.newPager(page.Next), payoutsHead(v, page.Totals)
+	view.Rows, view.Pager, view.Head = RecordRows(v, page.Payouts), v.NewPager(page.Next), payoutsHead(v, page.Totals)
 	if !countsAsReport(f) {
 		view.separateNets(v, asked, *page.Totals)
 	}
-	view.Head.Export = newExportForm(v, "payouts", f.Fields()...)
+	view.Head.Export = NewExportForm(v, "payouts", f.Fields()...)
 	view.Customer, err = newCustomerCard(v, f, page.Payouts)
 	return view, err
 }
 
 // separateNets heads a list of requests with the report's net paid. If the listed payouts add up to
 // something else, that gets a name of its own.
-func (view *recordsView) separateNets(v *visit, asked client.PayoutFilter, listed types.Totals) {
+func (view *recordsView) separateNets(v *Visit, asked client.PayoutFilter, listed types.Totals) {
 	totals, other := listed, view.Filter
 	totals.Booked = nil
 	asked.Booked, other.Booked = true, "yes"
-	if other.canBeBooked() {
-		page, err := covered(v).PayoutsPage(v.Context(), asked, client.Page{Limit: 1})
+	if other.CanBeBooked() {
+		page, err := Covered(v).PayoutsPage(v.Context(), asked, client.Page{Limit: 1})
 		if err == nil { // a period may be too large for it; the list still works
 			totals.Booked = page.Totals.Booked
 		}
@@ -168,32 +169,32 @@ func (view *recordsView) separateNets(v *visit, asked client.PayoutFilter, liste
 		return
 	}
 	for _, b := range listed.Booked {
-		view.Head.Sums = append(view.Head.Sums, keyValue{v.say("records.net.listed"), shownIn(minorOf(b.Net), b.Net.Currency)})
+		view.Head.Sums = append(view.Head.Sums, KeyValue{Key: v.Say("records.net.listed"), Value: ShownIn(MinorOf(b.Net), b.Net.Currency)})
 	}
 	if len(totals.Booked) > 0 {
-		view.Booked = v.URL.Path + other.query()
+		view.Booked = v.URL.Path + other.Query()
 	}
 }
 
 // ordersMeant links to the records of each order that a search without payouts may mean.
 // isOnlyMatch is true for the only one, unless that is a guess.
-func ordersMeant(v *visit, f recordFilter) (links []choice, isCertain bool) {
-	if f.Search == "" || !v.can("search-orders") {
+func ordersMeant(v *Visit, f RecordFilter) (links []Choice, isCertain bool) {
+	if f.Search == "" || !v.Can("search-orders") {
 		return nil, false
 	}
 	if len(f.Fields()) > 1 { // the other filters may have emptied the list
-		unfiltered, err := covered(v).PayoutsPage(v.Context(), client.PayoutFilter{Search: f.Search}, client.Page{Limit: 1})
+		unfiltered, err := Covered(v).PayoutsPage(v.Context(), client.PayoutFilter{Search: f.Search}, client.Page{Limit: 1})
 		if err != nil || len(unfiltered.Payouts) > 0 {
 			return nil, false
 		}
 	}
-	found, _ := findOrders(v, covered(v), f.Search, payMatches) // not every source of orders can search
-	numbers := found.numbers()
+	found, _ := FindOrders(v, Covered(v), f.Search, PayMatches) // not every source of orders can search
+	numbers := found.Numbers()
 	if slices.Contains(numbers, f.Search) {
 		return nil, false
 	}
 	for _, f.Search = range numbers {
-		links = append(links, choice{Name: f.Search, Href: v.URL.Path + f.query()})
+		links = append(links, Choice{Name: f.Search, Href: v.URL.Path + f.Query()})
 	}
 	return links, isOnlyMatch(found)
 }
@@ -204,71 +205,71 @@ const reasonsOffered = 50
 // agentsOffered is how many names the filter offers; others are typed.
 const agentsOffered = 200
 
-// withThe is a list that has one more, where it is not there yet.
-func withThe(one string, all ...string) []string {
+// WithThe is a list that has one more, where it is not there yet.
+func WithThe(one string, all ...string) []string {
 	if one != "" && !slices.Contains(all, one) {
 		all = append(all, one)
 	}
 	return all
 }
 
-// firstAdministrator is the account that set-up creates. In a shop that runs its own ledger, it is no platform.
-const firstAdministrator = "platform/admin"
+// FirstAdministrator is the account that set-up creates. In a shop that runs its own ledger, it is no platform.
+const FirstAdministrator = "platform/admin"
 
-// who is an actor as "role/account" says it: the account, and the role alone where there is
+// Who is an actor as "role/account" says it: the account, and the role alone where there is
 // none.
-func who(v *visit, actor string) string {
+func Who(v *Visit, actor string) string {
 	if domain.ParseActor(actor).OnSeenLink() {
-		return v.label("role", string(domain.RoleCustomer)) // staff see every link that they send; the history says so
+		return v.Label("role", string(domain.RoleCustomer)) // staff see every link that they send; the history says so
 	}
-	if isOwnerAsAdministrator(v, actor) {
-		return ownerName(v)
+	if IsOwnerAsAdministrator(v, actor) {
+		return OwnerName(v)
 	}
-	if actor == firstAdministrator {
-		return v.say("people.administrator")
+	if actor == FirstAdministrator {
+		return v.Say("people.administrator")
 	}
-	role, id, _ := strings.Cut(v.withOwnerID(actor), "/")
+	role, id, _ := strings.Cut(v.WithOwnerID(actor), "/")
 	if id == "" || id == role { // the set-up's own accounts
-		return v.label("role", role)
+		return v.Label("role", role)
 	}
 	return id
 }
 
-// isOwnerAsAdministrator reports whether an actor is the user, who owns this shop, in their other role.
+// IsOwnerAsAdministrator reports whether an actor is the user, who owns this shop, in their other role.
 // The console chooses the role for each action, so the two should not look like two people.
 // That account passes from owner to owner, so once the shop has changed hands, it is called by its role.
-func isOwnerAsAdministrator(v *visit, actor string) bool {
+func IsOwnerAsAdministrator(v *Visit, actor string) bool {
 	isActor := func(m types.Membership) bool { return m.Role+"/"+m.Account == actor }
-	isFounder := v.about.FormerOwners == nil
-	return actor == firstAdministrator && isFounder && slices.ContainsFunc(v.caller.Roles, isActor) && v.ownerRole(v.about.ID).Role != ""
+	isFounder := v.About.FormerOwners == nil
+	return actor == FirstAdministrator && isFounder && slices.ContainsFunc(v.Caller.Roles, isActor) && v.OwnerRole(v.About.ID).Role != ""
 }
 
-// ownerName is what lists call the merchant's owner.
-func ownerName(v *visit) string {
-	return who(v, domain.Actor{Role: domain.RoleOwner, ID: v.about.Owner}.String())
+// OwnerName is what lists call the merchant's owner.
+func OwnerName(v *Visit) string {
+	return Who(v, domain.Actor{Role: domain.RoleOwner, ID: v.About.Owner}.String())
 }
 
-// withOwnerID completes an actor that names the merchant's owner by role alone, as the CLI does.
-func (v *visit) withOwnerID(actor string) string {
+// WithOwnerID completes an actor that names the merchant's owner by role alone, as the CLI does.
+func (v *Visit) WithOwnerID(actor string) string {
 	if actor != string(domain.RoleOwner) {
 		return actor
 	}
-	first := v.about.Owner
-	if former := domain.Each(v.about.FormerOwners); len(former) > 0 {
+	first := v.About.Owner
+	if former := domain.Each(v.About.FormerOwners); len(former) > 0 {
 		first = former[0]
 	}
 	return domain.Actor{Role: domain.RoleOwner, ID: first}.String()
 }
 
 // ownName is the user's login, but for an agent the account, as in every list.
-func (v *visit) ownName() string {
-	if v.caller.Role == string(domain.RoleAgent) || v.caller.User == "" {
-		return v.caller.Subject
+func (v *Visit) ownName() string {
+	if v.Caller.Role == string(domain.RoleAgent) || v.Caller.User == "" {
+		return v.Caller.Subject
 	}
-	return v.caller.User
+	return v.Caller.User
 }
 
-// isCaller reports whether an actor is the user.
-func (v *visit) isCaller(actor string) bool {
-	return v.withOwnerID(actor) == v.caller.Role+"/"+v.caller.Subject
+// IsCaller reports whether an actor is the user.
+func (v *Visit) IsCaller(actor string) bool {
+	return v.WithOwnerID(actor) == v.Caller.Role+"/"+v.Caller.Subject
 }

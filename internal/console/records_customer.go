@@ -27,15 +27,15 @@ func isLabel(typed, label string) bool {
 	return label != "" && strings.EqualFold(strings.ReplaceAll(typed, "-", ""), strings.ReplaceAll(label, "-", ""))
 }
 
-// isErased recognizes the pseudonym that the API returns in place of an erased customer's masked account.
-func isErased(account string) bool {
+// IsErased recognizes the pseudonym that the API returns in place of an erased customer's masked account.
+func IsErased(account string) bool {
 	return strings.HasPrefix(account, "cu_") && !strings.Contains(account, "*")
 }
 
-// customerText is a customer's masked account as a page shows it.
-func customerText(lang explain.Lang, account string) string {
-	if isErased(account) {
-		return say(lang, "records.customer.erased")
+// CustomerText is a customer's masked account as a page shows it.
+func CustomerText(lang explain.Lang, account string) string {
+	if IsErased(account) {
+		return Say(lang, "records.customer.erased")
 	}
 	return account
 }
@@ -45,7 +45,7 @@ func customerAddress(label string) string {
 }
 
 // newCustomerCard is nil unless the filter chose the payouts by their customer.
-func newCustomerCard(v *visit, f *recordFilter, payouts []types.Payout) (*customerCard, error) {
+func newCustomerCard(v *Visit, f *RecordFilter, payouts []types.Payout) (*customerCard, error) {
 	if len(payouts) == 0 {
 		return nil, nil
 	}
@@ -55,21 +55,21 @@ func newCustomerCard(v *visit, f *recordFilter, payouts []types.Payout) (*custom
 		return nil, nil
 	}
 	card := &customerCard{Label: newest.CustomerLabel, Account: newest.Customer}
-	if v.coversCurrency() { // marks belong to one merchant
+	if v.CoversCurrency() { // marks belong to one merchant
 		return card, nil
 	}
 	if len(f.Fields()) > 1 {
 		card.All = customerAddress(card.Label)
 	}
-	if !v.open(&marksPage) {
+	if !v.Open(&MarksPage) {
 		return card, nil
 	}
-	if !isErased(card.Account) {
-		card.Mark = Root + marksPage.path + "?number=" + url.QueryEscape(newest.PayoutNo)
+	if !IsErased(card.Account) {
+		card.Mark = Root + MarksPage.Path + "?number=" + url.QueryEscape(newest.PayoutNo)
 	}
 	page := client.Page{Limit: marksRead}
 	for {
-		found, err := v.merchant.CustomerMarks(v.Context(), page)
+		found, err := v.Merchant.CustomerMarks(v.Context(), page)
 		card.Marked = slices.ContainsFunc(found.Marks, func(m types.CustomerMark) bool { return person.Label(m.Pseudonym) == card.Label })
 		if err != nil || card.Marked || found.Next == "" {
 			return card, err

@@ -13,20 +13,20 @@ import (
 
 func TestPayoutIsListedUnderTheDayThatItsRowShows(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
-	moveTo := func(zone string) { s.must(s.platform().Change(t.Context(), types.MerchantPatch{Zone: &zone})) }
+	s := &FormSite{Site: NewSite(t)}
+	moveTo := func(zone string) { s.Must(s.Platform().Change(t.Context(), types.MerchantPatch{Zone: &zone})) }
 	// The zones are 25 hours apart, so their dates differ at any hour.
 	moveTo("Pacific/Pago_Pago")
-	west := s.pay("o1", "5.00")
+	west := s.Pay("o1", "5.00")
 	moveTo("Pacific/Kiritimati")
-	east := s.pay("o2", "6.00")
+	east := s.Pay("o2", "6.00")
 	for _, zone := range []string{"Pacific/Kiritimati", "Pacific/Pago_Pago"} {
 		moveTo(zone)
-		b := s.session(apitest.Owner)
+		b := s.Session(apitest.Owner)
 		for _, no := range []string{west, east} {
-			row := b.get(Root + "/records?search=" + no)
-			day := regexp.MustCompile(`<td class="at"><time[^>]*>([\d-]{10})`).FindStringSubmatch(row.html)[1]
-			if !slices.Contains(listed(b.get(Root+"/records?from="+day+"&to="+day)), no) {
+			row := b.Get(Root + "/records?search=" + no)
+			day := regexp.MustCompile(`<td class="at"><time[^>]*>([\d-]{10})`).FindStringSubmatch(row.HTML)[1]
+			if !slices.Contains(Listed(b.Get(Root+"/records?from="+day+"&to="+day)), no) {
 				t.Errorf("in %s, %s is not listed under %s", zone, no, day)
 			}
 		}
@@ -35,10 +35,10 @@ func TestPayoutIsListedUnderTheDayThatItsRowShows(t *testing.T) {
 
 func TestRecordsApplyAMonthAndDates(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
-	paid := s.payout(s.pay("o1", "5.00")).RequestedAt.Add(shanghai).UTC()
-	day, month, earlier := paid.Format(time.DateOnly), paid.Format(monthLayout), paid.AddDate(0, 0, -40).Format(monthLayout)
-	b := s.session(apitest.Owner)
+	s := &FormSite{Site: NewSite(t)}
+	paid := s.Payout(s.Pay("o1", "5.00")).RequestedAt.Add(Shanghai).UTC()
+	day, month, earlier := paid.Format(time.DateOnly), paid.Format(MonthLayout), paid.AddDate(0, 0, -40).Format(MonthLayout)
+	b := s.Session(apitest.Owner)
 	for query, want := range map[string]int{
 		"month=" + month + "&from=2001-01-01":   1,
 		"month=" + month + "&to=" + day:         1,
@@ -47,20 +47,20 @@ func TestRecordsApplyAMonthAndDates(t *testing.T) {
 		"month=" + earlier + "&to=" + day:       0,
 		"least=5&most=5":                        1,
 	} {
-		page := b.get(Root + "/records?" + query)
-		if page.hasStatus(t, http.StatusOK); len(listed(page)) != want {
-			t.Errorf("%s lists %v, want %d", query, listed(page), want)
+		page := b.Get(Root + "/records?" + query)
+		if page.HasStatus(t, http.StatusOK); len(Listed(page)) != want {
+			t.Errorf("%s lists %v, want %d", query, Listed(page), want)
 		}
 	}
-	reversed := english("records.days.reversed", "from", "2026-03-02", "to", "2026-03-01")
+	reversed := English("records.days.reversed", "from", "2026-03-02", "to", "2026-03-01")
 	for address, want := range map[string]string{
-		"/records?month=" + earlier + "&from=" + day: english("records.days.outside", "month", earlier),
+		"/records?month=" + earlier + "&from=" + day: English("records.days.outside", "month", earlier),
 		"/records?from=2026-03-02&to=2026-03-01":     reversed,
 		"/orders?from=2026-03-02&to=2026-03-01":      reversed,
-		"/records?least=10&most=9":                   english("records.amounts.reversed"),
+		"/records?least=10&most=9":                   English("records.amounts.reversed"),
 	} {
-		page := b.get(Root + address)
-		page.hasStatus(t, http.StatusUnprocessableEntity)
-		page.has(t, want)
+		page := b.Get(Root + address)
+		page.HasStatus(t, http.StatusUnprocessableEntity)
+		page.Has(t, want)
 	}
 }

@@ -12,9 +12,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
 
-// recordFilter is which records somebody wants to see, as it stands in the address. Days
+// RecordFilter is which records somebody wants to see, as it stands in the address. Days
 // are the merchant's, and the last one is part of it.
-type recordFilter struct {
+type RecordFilter struct {
 	Month, From, To  string
 	Status           []string
 	Reason, Agent    string
@@ -27,8 +27,8 @@ type recordFilter struct {
 	Item, Rule, Requester, Without, CustomerOf, Booked, Currency string
 }
 
-// places are the fields by their names in the address.
-func (f *recordFilter) places() map[string]*string {
+// Places are the fields by their names in the address.
+func (f *RecordFilter) Places() map[string]*string {
 	return map[string]*string{
 		"month": &f.Month, "from": &f.From, "to": &f.To, "reason": &f.Reason, "agent": &f.Agent, "least": &f.Least, "most": &f.Most,
 		"search": &f.Search, "customer": &f.Customer, "item": &f.Item, "item_part": &f.ItemPart, "label": &f.Label, "unpaid": &f.Unpaid,
@@ -36,10 +36,11 @@ func (f *recordFilter) places() map[string]*string {
 	}
 }
 
-func newRecordFilter(v *visit) recordFilter {
-	var f recordFilter
+// NewRecordFilter reads the filter from the request.
+func NewRecordFilter(v *Visit) RecordFilter {
+	var f RecordFilter
 	_ = v.ParseForm() // what can't be read is no filter
-	for name, to := range f.places() {
+	for name, to := range f.Places() {
 		*to = strings.TrimSpace(v.Form.Get(name))
 	}
 	f.Search = pasted.Number(f.Search)
@@ -49,41 +50,41 @@ func newRecordFilter(v *visit) recordFilter {
 			f.Status = append(f.Status, s)
 		}
 	}
-	if !f.canBeBooked() {
+	if !f.CanBeBooked() {
 		f.Booked = ""
 	}
 	return f
 }
 
-// canBeBooked is false if it asks for requests that moved no money, which belong to the day on
+// CanBeBooked is false if it asks for requests that moved no money, which belong to the day on
 // which they were made.
-func (f *recordFilter) canBeBooked() bool {
+func (f *RecordFilter) CanBeBooked() bool {
 	movedNone := func(s string) bool { return s != string(domain.Paid) && s != string(domain.Returned) }
 	return f.Unpaid == "" && !slices.ContainsFunc(f.Status, movedNone)
 }
 
 // countsAsReport reports whether the list's totals are the report's. Otherwise they have money of
 // other days, or other articles' shares.
-func countsAsReport(f *recordFilter) bool {
+func countsAsReport(f *RecordFilter) bool {
 	return f.Booked != "" || f.Month+f.From+f.To+f.Item+f.ItemPart == "" && f.Without != "item"
 }
 
 // Fields are the filter as hidden fields of a form.
-func (f *recordFilter) Fields() (all []hidden) {
-	for name, value := range f.places() {
+func (f *RecordFilter) Fields() (all []Hidden) {
+	for name, value := range f.Places() {
 		if *value != "" {
-			all = append(all, hidden{name, *value})
+			all = append(all, Hidden{Name: name, Value: *value})
 		}
 	}
 	for _, s := range f.Status {
-		all = append(all, hidden{"status", s})
+		all = append(all, Hidden{Name: "status", Value: s})
 	}
-	slices.SortStableFunc(all, func(a, b hidden) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(all, func(a, b Hidden) int { return strings.Compare(a.Name, b.Name) })
 	return all
 }
 
-// query is the filter as the end of an address.
-func (f *recordFilter) query() string {
+// Query is the filter as the end of an address.
+func (f *RecordFilter) Query() string {
 	q := url.Values{}
 	for _, h := range f.Fields() {
 		q.Add(h.Name, h.Value)
@@ -95,46 +96,46 @@ func (f *recordFilter) query() string {
 }
 
 // Linked are the filters that the form has no fields for.
-func (f *recordFilter) Linked() []hidden {
-	return slices.DeleteFunc(f.Fields(), func(h hidden) bool {
+func (f *RecordFilter) Linked() []Hidden {
+	return slices.DeleteFunc(f.Fields(), func(h Hidden) bool {
 		return !slices.Contains([]string{"item", "rule", "requester", "without", "customer_of", "booked", "currency"}, h.Name)
 	})
 }
 
 // applied names the statuses that no tab shows and the filters of a link, each with the address that removes it.
-func applied(f *recordFilter, v *visit) (all []choice) {
+func applied(f *RecordFilter, v *Visit) (all []Choice) {
 	if !hasTab(f) {
 		for i, status := range f.Status {
 			other := *f
 			other.Status = slices.Delete(slices.Clone(f.Status), i, i+1)
-			all = append(all, choice{Name: stateLabel(v.lang, status), Href: v.URL.Path + other.query()})
+			all = append(all, Choice{Name: StateLabel(v.Lang, status), Href: v.URL.Path + other.Query()})
 		}
 	}
 	if len(f.Linked()) == 0 && f.Label == "" {
 		return all
 	}
 	names := map[string]string{
-		"month": f.Month, "from": v.say("records.from") + " " + f.From, "to": v.say("records.to") + " " + f.To, "item": f.Item, "label": f.Label,
-		"rule": ruleName(v, f.Rule), "requester": who(v, f.Requester), "booked": v.say("records.booked"), "currency": f.Currency,
-		"customer_of": v.say("records.customer_of", "order", f.CustomerOf), "reason": reasonName(v, f.Reason),
+		"month": f.Month, "from": v.Say("records.from") + " " + f.From, "to": v.Say("records.to") + " " + f.To, "item": f.Item, "label": f.Label,
+		"rule": RuleName(v, f.Rule), "requester": Who(v, f.Requester), "booked": v.Say("records.booked"), "currency": f.Currency,
+		"customer_of": v.Say("records.customer_of", "order", f.CustomerOf), "reason": ReasonName(v, f.Reason),
 	}
-	if without := "report.without." + f.Without; hasText(without) {
-		names["without"] = v.say(without)
+	if without := "report.without." + f.Without; HasText(without) {
+		names["without"] = v.Say(without)
 	}
 	for _, field := range []string{"item", "label", "customer_of", "without", "reason", "requester", "rule", "month", "from", "to", "booked", "currency"} {
 		other := *f
-		if value := other.places()[field]; *value != "" {
+		if value := other.Places()[field]; *value != "" {
 			*value = ""
-			all = append(all, choice{Name: names[field], Href: v.URL.Path + other.query()})
+			all = append(all, Choice{Name: names[field], Href: v.URL.Path + other.Query()})
 		}
 	}
 	return all
 }
 
 // hasTab reports whether the marked tab says which statuses are chosen.
-func hasTab(f *recordFilter) bool {
-	for _, g := range stateGroups {
-		if slices.Equal(f.Status, g.states) {
+func hasTab(f *RecordFilter) bool {
+	for _, g := range StateGroups {
+		if slices.Equal(f.Status, g.States) {
 			return f.Unpaid == ""
 		}
 	}
@@ -142,29 +143,29 @@ func hasTab(f *recordFilter) bool {
 }
 
 // More tells whether something is chosen that the first line does not show.
-func (f *recordFilter) More() bool {
+func (f *RecordFilter) More() bool {
 	return f.Agent+f.Least+f.Most+f.Customer+f.ItemPart != "" || len(f.Linked()) == 0 && f.Month+f.From+f.To+f.Reason != ""
 }
 
 // Any tells whether anything is chosen.
-func (f *recordFilter) Any() bool { return len(f.Fields()) > 0 }
+func (f *RecordFilter) Any() bool { return len(f.Fields()) > 0 }
 
 // Status1 is the one state that is chosen, "" for none or several.
-func (f *recordFilter) Status1() string {
+func (f *RecordFilter) Status1() string {
 	if len(f.Status) == 1 {
 		return f.Status[0]
 	}
 	return ""
 }
 
-// ask is the filter as the API takes it.
-func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
+// Ask is the filter as the API takes it.
+func (f *RecordFilter) Ask(v *Visit) (client.PayoutFilter, error) {
 	out := client.PayoutFilter{
 		Statuses: f.Status, Agent: f.Agent, Search: f.Search, Customer: f.Customer,
 		Item: f.Item, CustomerLabel: f.Label, CustomerOf: f.CustomerOf, Without: f.Without, RequestedBy: f.Requester, Booked: f.Booked != "",
 		DecidingRule: f.Rule, Currency: f.Currency, Unpaid: f.Unpaid != "", ItemContains: f.ItemPart,
 	}
-	if f.Requester == "" && f.Agent == ownerName(v) {
+	if f.Requester == "" && f.Agent == OwnerName(v) {
 		out.Agent, out.RequestedBy = "", string(domain.RoleOwner)
 	}
 	if f.Reason != "" {
@@ -181,21 +182,21 @@ func (f *recordFilter) ask(v *visit) (client.PayoutFilter, error) {
 		if bound.text == "" {
 			continue
 		}
-		amount, err := money(v, bound.text)
+		amount, err := Money(v, bound.text)
 		if err != nil {
 			return out, err
 		}
 		*bound.to, out.Currency = amount.Amount, amount.Currency
 	}
-	minorIn := func(amount string) int64 { return minorOf(types.Sum{Amount: amount, Currency: out.Currency}) }
+	minorIn := func(amount string) int64 { return MinorOf(types.Sum{Amount: amount, Currency: out.Currency}) }
 	if out.MaxAmount != "" && minorIn(out.MinAmount) > minorIn(out.MaxAmount) {
-		return out, v.wrongField("most", "records.amounts.reversed")
+		return out, v.WrongField("most", "records.amounts.reversed")
 	}
 	return out, nil
 }
 
-// dayAfter is the day behind a date, since lists end before one.
-func dayAfter(day string) (string, error) {
+// DayAfter is the day behind a date, since lists end before one.
+func DayAfter(day string) (string, error) {
 	if day == "" {
 		return "", nil
 	}
@@ -204,10 +205,10 @@ func dayAfter(day string) (string, error) {
 }
 
 // exportOf is the filter as exports take it.
-func exportOf(f *recordFilter, v *visit, format string) (types.ExportRequest, error) {
-	of, err := f.ask(v)
+func exportOf(f *RecordFilter, v *Visit, format string) (types.ExportRequest, error) {
+	of, err := f.Ask(v)
 	q := types.ExportRequest{
-		What: "payouts", Format: format, BOM: format == "csv", Language: string(v.lang), Month: of.On.Month, Status: of.Statuses, Reason: of.Reasons,
+		What: "payouts", Format: format, BOM: format == "csv", Language: string(v.Lang), Month: of.On.Month, Status: of.Statuses, Reason: of.Reasons,
 		Agent: of.Agent, Search: of.Search, Customer: of.Customer, Currency: of.Currency, MinAmount: of.MinAmount, MaxAmount: of.MaxAmount,
 		LocalFrom: of.On.From, Before: of.On.Before, DecidingRule: of.DecidingRule,
 		Item: of.Item, CustomerLabel: of.CustomerLabel, CustomerOf: of.CustomerOf, Without: of.Without, RequestedBy: of.RequestedBy, Booked: of.Booked,

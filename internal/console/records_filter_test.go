@@ -8,10 +8,10 @@ import (
 
 func TestChosenStatusIsShown(t *testing.T) {
 	t.Parallel()
-	b := newSite(t).as(apitest.Owner)
-	failed, returned, paid := stateLabel("en", "FAILED")+" ×", stateLabel("en", "RETURNED")+" ×", stateLabel("en", "PAID")+" ×"
-	b.get(Root+"/records?status=FAILED").has(t, failed)
-	b.get(Root+"/records?status=FAILED&status=RETURNED").has(t, failed, returned, `href="/console/records?status=RETURNED"`)
-	b.get(Root+"/records?status=PAID&unpaid=yes").has(t, paid)
-	b.get(Root+"/records?status=PAID").lacks(t, paid) // its tab is marked
+	b := NewSite(t).BrowserAs(apitest.Owner)
+	failed, returned, paid := StateLabel("en", "FAILED")+" ×", StateLabel("en", "RETURNED")+" ×", StateLabel("en", "PAID")+" ×"
+	b.Get(Root+"/records?status=FAILED").Has(t, failed)
+	b.Get(Root+"/records?status=FAILED&status=RETURNED").Has(t, failed, returned, `href="/console/records?status=RETURNED"`)
+	b.Get(Root+"/records?status=PAID&unpaid=yes").Has(t, paid)
+	b.Get(Root+"/records?status=PAID").Lacks(t, paid) // its tab is marked
 }

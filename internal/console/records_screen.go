@@ -1,4 +1,4 @@
 package console
 
-// recordsScreen has the pages.
-var recordsScreen = screen{templates: templateFiles, handlers: []handler{attachmentHandler, evidenceHandler, recordHandler, recordsHandler, replayHandler, searchHandler}}
+// RecordsScreen has the pages.
+var RecordsScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{attachmentHandler, evidenceHandler, recordHandler, recordsHandler, replayHandler, searchHandler}}

@@ -10,41 +10,41 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// formField is the hidden field that tells the forms of a page apart: see form.Named.
-const formField = "form_name"
+// FormField is the hidden field that tells the forms of a page apart: see form.Named.
+const FormField = "form_name"
 
-// submission is a form that was not accepted, and the address that it was sent to.
-type submission struct {
-	to     string
-	values url.Values
+// Submission is a form that was not accepted, and the address that it was sent to.
+type Submission struct {
+	To     string
+	Values url.Values
 }
 
 // restoreForm returns a rendered page with the submitted values and their errors in its form.
 // Working on the page, not in each template, means that no field can be forgotten.
-func (s *screenView) restoreForm(page []byte) ([]byte, error) {
+func (s *ScreenView) restoreForm(page []byte) ([]byte, error) {
 	doc, err := html.Parse(bytes.NewReader(page))
 	if err != nil {
 		return nil, err
 	}
 	if s.submitted != nil {
-		s.submitted.refill(doc)
+		s.submitted.Refill(doc)
 	}
 	if s.invalid != nil {
-		s.invalid.place(doc)
+		s.invalid.Place(doc)
 	}
 	var out bytes.Buffer
 	err = html.Render(&out, doc)
 	return out.Bytes(), err
 }
 
-// refill puts the submitted values back into their form and opens the sections around it.
-func (s *submission) refill(doc *html.Node) {
+// Refill puts the submitted values back into their form and opens the sections around it.
+func (s *Submission) Refill(doc *html.Node) {
 	for n := range doc.Descendants() {
 		if n.DataAtom != atom.Form {
 			continue
 		}
-		if attribute(n, "action") == "" { // after the second factor the browser is at another address
-			setAttribute(n, "action", s.to)
+		if Attribute(n, "action") == "" { // after the second factor the browser is at another address
+			setAttribute(n, "action", s.To)
 		}
 		if s.isOf(n) {
 			s.fill(doc, n)
@@ -53,16 +53,16 @@ func (s *submission) refill(doc *html.Node) {
 }
 
 // isOf reports whether form is the one that was submitted.
-func (s *submission) isOf(form *html.Node) bool {
+func (s *Submission) isOf(form *html.Node) bool {
 	for n := range form.Descendants() {
-		if attribute(n, "name") == formField {
-			return attribute(n, "value") == s.values.Get(formField)
+		if Attribute(n, "name") == FormField {
+			return Attribute(n, "value") == s.Values.Get(FormField)
 		}
 	}
 	return false
 }
 
-func (s *submission) fill(doc, form *html.Node) {
+func (s *Submission) fill(doc, form *html.Node) {
 	for n := range form.Ancestors() {
 		if n.DataAtom == atom.Details {
 			setFlag(n, "open", true)
@@ -70,31 +70,31 @@ func (s *submission) fill(doc, form *html.Node) {
 	}
 	controls := slices.Collect(form.Descendants())
 	for n := range doc.Descendants() {
-		if id := attribute(n, "form"); id != "" && id == attribute(form, "id") {
+		if id := Attribute(n, "form"); id != "" && id == Attribute(form, "id") {
 			controls = append(controls, n)
 		}
 	}
 	for _, n := range controls {
-		name, kind := attribute(n, "name"), attribute(n, "type")
+		name, kind := Attribute(n, "name"), Attribute(n, "type")
 		switch {
-		case name == originalField: // it belongs to the values that are put back
-			setAttribute(n, "value", s.values.Get(name))
+		case name == OriginalField: // it belongs to the values that are put back
+			setAttribute(n, "value", s.Values.Get(name))
 		case kind == "hidden", kind == "file", holdsSecret(n):
 			// Hidden fields describe the new page, and secrets are never sent back.
 		case isFilled(n):
 		case kind == "checkbox", kind == "radio":
-			setFlag(n, "checked", slices.Contains(s.values[name], attribute(n, "value")))
+			setFlag(n, "checked", slices.Contains(s.Values[name], Attribute(n, "value")))
 		case n.DataAtom == atom.Input:
-			setAttribute(n, "value", s.values.Get(name))
+			setAttribute(n, "value", s.Values.Get(name))
 		case n.DataAtom == atom.Textarea:
 			for n.FirstChild != nil {
 				n.RemoveChild(n.FirstChild)
 			}
-			n.AppendChild(&html.Node{Type: html.TextNode, Data: strings.ReplaceAll(s.values.Get(name), "\r\n", "\n")})
+			n.AppendChild(&html.Node{Type: html.TextNode, Data: strings.ReplaceAll(s.Values.Get(name), "\r\n", "\n")})
 		case n.DataAtom == atom.Select:
 			for option := range n.Descendants() {
 				if option.DataAtom == atom.Option {
-					setFlag(option, "selected", slices.Contains(s.values[name], attribute(option, "value")))
+					setFlag(option, "selected", slices.Contains(s.Values[name], Attribute(option, "value")))
 				}
 			}
 		}
@@ -111,7 +111,8 @@ func isFilled(control *html.Node) bool {
 	return false
 }
 
-func attribute(n *html.Node, name string) string {
+// Attribute returns "" if the element lacks it.
+func Attribute(n *html.Node, name string) string {
 	for _, a := range n.Attr {
 		if a.Key == name {
 			return a.Val

@@ -10,46 +10,46 @@ import (
 
 // refusalRules describes the failed rules of a refusal. If the API names the one that decided it, the
 // others are folded away, without advice: following it would not help.
-func (v *visit) refusalRules(p *types.Problem) (shown, folded []ruleBox) {
+func (v *Visit) refusalRules(p *types.Problem) (shown, folded []RuleBox) {
 	decided := p.Deciding < len(p.Failures) && p.Failures[p.Deciding].LiftedBy != ""
 	for i := range p.Failures {
 		f := &p.Failures[i]
-		box := v.rule(f)
+		box := v.Rule(f)
 		switch {
 		case !decided:
 			shown = append(shown, box)
 		case i == p.Deciding:
-			box.Try = v.remedy(f, p.Largest, box.Try)
+			box.Try = v.Remedy(f, p.Largest, box.Try)
 			shown = append(shown, box)
 		default:
-			folded = append(folded, ruleBox{Title: box.Title, What: box.What, Approvable: f.LiftedBy == domain.LiftedByApprover})
+			folded = append(folded, RuleBox{Title: box.Title, What: box.What, Approvable: f.LiftedBy == domain.LiftedByApprover})
 		}
 	}
 	return shown, folded
 }
 
-// remedy is the advice for the deciding rule. For a limit on the amount, the rule's general advice
+// Remedy is the advice for the deciding rule. For a limit on the amount, the rule's general advice
 // might suggest a smaller amount where none would pass, so only its links stay.
-func (v *visit) remedy(f *types.Failure, largest *types.Money, general []step) (steps []step) {
-	_, _, isAmount := figures(f, domain.Currency(v.about.Profile.Currency))
+func (v *Visit) Remedy(f *types.Failure, largest *types.Money, general []Step) (steps []Step) {
+	_, _, isAmount := Figures(f, domain.Currency(v.About.Profile.Currency))
 	switch {
 	case largest != nil:
-		steps = []step{{Text: v.say("remedy.largest", "amount", v.shown(minorOf(types.Sum(*largest))))}}
+		steps = []Step{{Text: v.Say("remedy.largest", "amount", v.Shown(MinorOf(types.Sum(*largest))))}}
 	case isAmount && f.Asked != "" && f.Rule != string(domain.RuleAmountBelowMin):
-		steps = v.exhausted(f, types.Money{Amount: "0", Currency: f.Unit}).Try
+		steps = v.Exhausted(f, types.Money{Amount: "0", Currency: f.Unit}).Try
 	default:
 		return general
 	}
 	if largest != nil && f.Rule == string(domain.RuleInsufficientBalance) {
-		steps = append(steps, step{Text: " " + v.say("pay.exhausted.wallet")})
-	} else if f.LiftedBy == domain.LiftedByOwner && v.caller.Role == string(domain.RoleAgent) {
-		steps = append(steps, step{Text: " " + v.say("remedy.owner")})
+		steps = append(steps, Step{Text: " " + v.Say("pay.exhausted.wallet")})
+	} else if f.LiftedBy == domain.LiftedByOwner && v.Caller.Role == string(domain.RoleAgent) {
+		steps = append(steps, Step{Text: " " + v.Say("remedy.owner")})
 	}
-	return append(steps, slices.DeleteFunc(general, func(s step) bool { return s.Href == "" })...)
+	return append(steps, slices.DeleteFunc(general, func(s Step) bool { return s.Href == "" })...)
 }
 
 // refusedField is a refusal that another code or a lower amount would avoid.
-func (v *visit) refusedField(p *types.Problem) []fieldError {
+func (v *Visit) refusedField(p *types.Problem) []FieldError {
 	field := "amount"
 	if len(p.Failures) == 1 && p.Failures[0].Rule == string(domain.RuleSMSWrong) {
 		field = "code"
@@ -57,13 +57,13 @@ func (v *visit) refusedField(p *types.Problem) []fieldError {
 		return nil
 	}
 	shown, _ := v.refusalRules(p)
-	text := v.say("several.sentence", "text", shown[0].What)
+	text := v.Say("several.sentence", "text", shown[0].What)
 	for _, try := range shown[0].Try {
 		if try.Href == "" {
 			text += " " + strings.TrimSpace(try.Text)
 		}
 	}
-	return []fieldError{{names: []string{field}, text: text}}
+	return []FieldError{{Names: []string{field}, Text: text}}
 }
 
 // decidingFirst splits the failures of a stored refusal. rule is the deciding rule of a refused request,

@@ -9,32 +9,33 @@ import (
 
 func TestReplacementSpeaksInAShopsWords(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	first, owner := s.pay("o1", "5.00"), s.as(apitest.Owner)
-	s.as(apitest.Agent).act(payoutAddress(first), "not_received")
-	owner.act(caseAddress(first+"-D1"), "uphold", "reason", "it did not arrive")
+	s := NewSite(t)
+	first, owner := s.Pay("o1", "5.00"), s.BrowserAs(apitest.Owner)
+	s.BrowserAs(apitest.Agent).Act(PayoutAddress(first), "not_received")
+	owner.Act(CaseAddress(first+"-D1"), "uphold", "reason", "it did not arrive")
 	q := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("5.00"), Reason: "shipping", Replaces: first}
-	second := s.ask(apitest.Agent, q).PayoutNo
-	arrived := english("record.resent.arrived", "money", "¥5.00")
-	owner.get(payoutAddress(second)).lacks(t, arrived)
-	s.approveAndPay(second)
-	owner.get(payoutAddress(second)).has(t, arrived)
-	owner.get(payoutAddress(first)).has(t, english("record.resent.failed", "money", "¥5.00"))
+	second := s.Ask(apitest.Agent, q).PayoutNo
+	arrived := English("record.resent.arrived", "money", "¥5.00")
+	owner.Get(PayoutAddress(second)).Lacks(t, arrived)
+	s.ApproveAndPay(second)
+	owner.Get(PayoutAddress(second)).Has(t, arrived)
+	owner.Get(PayoutAddress(first)).Has(t, English("record.resent.failed", "money", "¥5.00"))
 }
 
 func TestLoweredPayoutKeepsTheAgentsNote(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	q := types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("120.00"), Reason: "shipping", InternalNote: "broken lid"}
-	q.Replaces = s.ask(apitest.Agent, q).PayoutNo
+	q.Replaces = s.Ask(apitest.Agent, q).PayoutNo
 	q.Money, q.Because = apitest.CNY("60.00"), "lowered"
-	lowered := s.ask(apitest.Owner, q).PayoutNo
-	s.as(apitest.Owner).get(payoutAddress(lowered)).has(t, english("todo.note", "who", "amy", "note", "broken lid"))
+	lowered := s.Ask(apitest.Owner, q).PayoutNo
+	s.BrowserAs(apitest.Owner).Get(PayoutAddress(lowered)).Has(t, English("todo.note", "who", "amy", "note", "broken lid"))
 }
 
-func (s *site) approveAndPay(no string) {
-	s.t.Helper()
-	ctx, amy := s.t.Context(), s.As(apitest.Agent).Merchant("m1")
+// ApproveAndPay takes a payout that awaits approval to its payment.
+func (s *Site) ApproveAndPay(no string) {
+	s.T.Helper()
+	ctx, amy := s.T.Context(), s.As(apitest.Agent).Merchant("m1")
 	confirm := func() error {
 		code, err := s.Code(ctx, no)
 		if err == nil {
@@ -44,17 +45,17 @@ func (s *site) approveAndPay(no string) {
 	}
 	for range 2 { // the policy decides whether the code or the approval comes first
 		var err error
-		switch s.payout(no).Status {
+		switch s.Payout(no).Status {
 		case "AWAITING_SMS":
 			err = confirm()
 		case "AWAITING_APPROVAL":
 			_, err = s.As(apitest.Owner).Merchant("m1").Approve(ctx, no, "")
 		}
 		if err != nil {
-			s.t.Fatal(err)
+			s.T.Fatal(err)
 		}
 	}
 	if _, err := amy.AwaitPayout(ctx, no); err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 }

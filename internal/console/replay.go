@@ -12,28 +12,30 @@ import (
 )
 
 // replayHandler is what was known of a payout and which rule decided, to read and to print.
-var replayHandler = handler{of: &replayPage, get: showReplay}
+var replayHandler = Handler{Of: &ReplayPage, Get: showReplay}
 
 type replayView struct {
 	*narrative.View
 	No string
 }
 
-func (r *replayView) title(*visit) string { return r.Overview.Title }
+func (r *replayView) PageTitle(*Visit) string { return r.Overview.Title }
 
-func showReplay(v *visit) (any, error) {
+func showReplay(v *Visit) (any, error) {
 	no := strings.ToUpper(v.PathValue("payout"))
-	view, err := replayOf(v, no)
+	view, err := ReplayOf(v, no)
 	if err != nil {
 		return nil, err
 	}
 	return &replayView{view, no}, nil
 }
 
-func replayOf(v *visit, no string) (*narrative.View, error) { return replayWithin(v, v.Context(), no) }
+// ReplayOf returns a payout's replay in the shop's words.
+func ReplayOf(v *Visit, no string) (*narrative.View, error) { return ReplayWithin(v, v.Context(), no) }
 
-func replayWithin(v *visit, ctx context.Context, no string) (*narrative.View, error) {
-	got, err := v.merchant.Replay(ctx, no)
+// ReplayWithin is ReplayOf with a deadline of its own.
+func ReplayWithin(v *Visit, ctx context.Context, no string) (*narrative.View, error) {
+	got, err := v.Merchant.Replay(ctx, no)
 	if err != nil {
 		return nil, err
 	}
@@ -45,13 +47,13 @@ func replayWithin(v *visit, ctx context.Context, no string) (*narrative.View, er
 	if err != nil {
 		return nil, err
 	}
-	o := narrative.Options{Lang: v.lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, Compensation: got.Compensation}
-	if v.isAuditor() { // auditors need the IDs and codes that the log has
+	o := narrative.Options{Lang: v.Lang, Zone: zone, Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, Compensation: got.Compensation}
+	if v.IsAuditor() { // auditors need the IDs and codes that the log has
 		return withOverview(v, narrative.Of(&story, o)), nil
 	}
-	o.Names, o.Merchant = true, v.shopName()
-	if isOwnerAsAdministrator(v, firstAdministrator) {
-		o.OwnerAlso = firstAdministrator
+	o.Names, o.Merchant = true, v.ShopName()
+	if IsOwnerAsAdministrator(v, FirstAdministrator) {
+		o.OwnerAlso = FirstAdministrator
 	}
 	view := narrative.Of(&story, o)
 	inShopsWords(v, view)
@@ -59,20 +61,20 @@ func replayWithin(v *visit, ctx context.Context, no string) (*narrative.View, er
 }
 
 // withOverview writes the order's summary as the other pages would, for every reader.
-func withOverview(v *visit, view *narrative.View) *narrative.View {
+func withOverview(v *Visit, view *narrative.View) *narrative.View {
 	view.Overview.Links = Root + "/records/"
 	plainFigures(v, view.Overview.Figures()...)
 	return view
 }
 
-func plainFigures(v *visit, texts ...*string) {
+func plainFigures(v *Visit, texts ...*string) {
 	for _, text := range texts {
-		*text = amounts(*text)
+		*text = Amounts(*text)
 	}
 }
 
 // inShopsWords writes a replay's amounts as the other pages do.
-func inShopsWords(v *visit, view *narrative.View) {
+func inShopsWords(v *Visit, view *narrative.View) {
 	for _, facts := range [][]narrative.Fact{view.Facts, view.Conclusion, view.Warnings, view.People.Facts, view.Proof.Facts, view.Rules.Facts} {
 		for i := range facts {
 			plainFigures(v, &facts[i].Value)
@@ -90,7 +92,7 @@ func inShopsWords(v *visit, view *narrative.View) {
 	}
 }
 
-// isAuditor includes a read-only one.
-func (v *visit) isAuditor() bool {
-	return v.caller.Role == string(domain.RoleAuditor) || v.caller.Role == string(domain.RoleViewer)
+// IsAuditor includes a read-only one.
+func (v *Visit) IsAuditor() bool {
+	return v.Caller.Role == string(domain.RoleAuditor) || v.Caller.Role == string(domain.RoleViewer)
 }

@@ -19,22 +19,22 @@ func TestSummaryFitsTheScreen(t *testing.T) {
 		t.Skip("long: drives a browser")
 	}
 	roundrobin.Skip(t, "layout does not depend on the node")
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	no := lowerAndDispute(s)
-	b := newChrome(t, s.site).tab(look{desk, "en", false, true})
-	b.as("platform")
+	b := NewChrome(t, s.Site).Tab(Look{Width: Desk, Lang: "en", Dark: false, Script: true})
+	b.As("platform")
 	const phoneMenu = 58
-	for width, height := range map[int64]float64{desk: 800, phone: 664 - phoneMenu} {
+	for width, height := range map[int64]float64{Desk: 800, Phone: 664 - phoneMenu} {
 		for _, lang := range []string{"en", "zh-Hans", "zh-Hant"} {
-			b.turn(look{width, lang, lang == "zh-Hant", true})
-			b.open(payoutAddress(no) + "/replay?merchant=m1")
-			b.sound("replay-" + lang)
+			b.Turn(Look{Width: width, Lang: lang, Dark: lang == "zh-Hant", Script: true})
+			b.Open(PayoutAddress(no) + "/replay?merchant=m1")
+			b.Sound("replay-" + lang)
 			bottom, err := chromedp.Run(b, chromedp.Evaluate[float64](endOfRows))
 			if t.Log(width, lang, bottom); err != nil || bottom > height {
 				t.Errorf("at %d in %s: the rows end at %.0f px, want at most %.0f: %v", width, lang, bottom, height, err)
 			}
 		}
-		b.open(caseAddress(no+"-D1") + "?merchant=m1")
-		b.sound("case-with-rows")
+		b.Open(CaseAddress(no+"-D1") + "?merchant=m1")
+		b.Sound("case-with-rows")
 	}
 }

@@ -16,11 +16,11 @@ import (
 
 // reportHandler shows where the money of a period went, beside the period before, and the
 // accounting summary.
-var reportHandler = handler{of: &reportPage, get: showReport}
+var reportHandler = Handler{Of: &ReportPage, Get: showReport}
 
 type reportView struct {
-	Form     *form
-	Period   period
+	Form     *Form
+	Period   Period
 	From, To string // in the form: the period, or the invalid one that was entered
 	Currency string
 	All      bool   // it covers all merchants with that currency
@@ -28,7 +28,7 @@ type reportView struct {
 	By, Sort string
 
 	Before, After              string // addresses of the neighbouring periods
-	Presets, Scopes, Groupings []choice
+	Presets, Scopes, Groupings []Choice
 
 	Headlines      []headline
 	Trend          *chart
@@ -38,14 +38,14 @@ type reportView struct {
 	Table          *reportTable
 
 	Money     *types.Period
-	Movements []keyValue // between its opening and closing balance
+	Movements []KeyValue // between its opening and closing balance
 	Held      bool       // at the end
 	Outcomes  []outcomeRow
 	Files     []string // exports that the person may create
 	Formats   []string
-	Made      *moment
+	Made      *Moment
 	Zone      string
-	Latest    *choice // see latestMonth
+	Latest    *Choice // see latestMonth
 	Simulated bool    // the figures include payouts that the sandbox paid
 }
 
@@ -56,17 +56,17 @@ type outcomeRow struct {
 	Part        bool // of the accepted ones
 }
 
-func (r *reportView) title(v *visit) string { return v.say("report.title.of", "period", r.Name) }
+func (r *reportView) PageTitle(v *Visit) string { return v.Say("report.title.of", "period", r.Name) }
 
-func showReport(v *visit) (any, error) {
-	now := v.c.now()
+func showReport(v *Visit) (any, error) {
+	now := v.Console.Now()
 	p, invalid := reportPeriod(v)
 	if invalid != nil { // the page stays, so that the dates can be corrected
-		p = monthsUpTo(now.In(v.zone), 1)
+		p = MonthsUpTo(now.In(v.Zone), 1)
 	}
 	r := &reportView{
-		Form: v.newForm(), Period: p, Name: name(p, v), Currency: v.about.Profile.Currency, All: v.coversCurrency(), Merchant: v.shopName(),
-		Made: v.at(&now), Zone: v.zone.String(),
+		Form: v.NewForm(), Period: p, Name: name(p, v), Currency: v.About.Profile.Currency, All: v.CoversCurrency(), Merchant: v.ShopName(),
+		Made: v.At(&now), Zone: v.Zone.String(),
 	}
 	r.From, r.To = p.From(), p.To()
 	if invalid != nil {
@@ -74,9 +74,9 @@ func showReport(v *visit) (any, error) {
 	}
 	if r.All {
 		r.Currency = strings.ToUpper(v.FormValue("currency"))
-		r.Merchant = v.say("report.all", "currency", r.Currency)
-		if v.ownsEveryShop() {
-			r.Merchant = v.say("home.all.own")
+		r.Merchant = v.Say("report.all", "currency", r.Currency)
+		if v.OwnsEveryShop() {
+			r.Merchant = v.Say("home.all.own")
 		}
 		if _, err := domain.ParseMoney("1", domain.Currency(r.Currency)); err != nil {
 			return nil, &types.Problem{Status: http.StatusNotFound, Code: "NOT_FOUND"}
@@ -86,7 +86,7 @@ func showReport(v *visit) (any, error) {
 	if err := r.addScopes(v); err != nil {
 		return nil, err
 	}
-	if v.FormValue("format") == "csv" && v.can("create-export") && invalid == nil {
+	if v.FormValue("format") == "csv" && v.Can("create-export") && invalid == nil {
 		return r.download(v)
 	}
 	if err := r.addFigures(v); err != nil {
@@ -99,7 +99,7 @@ func showReport(v *visit) (any, error) {
 	}
 	if r.Table == nil {
 		var err error
-		if r.Latest, err = latestMonth(v, r.Period.start.Format(monthLayout)); err != nil {
+		if r.Latest, err = latestMonth(v, r.Period.Start.Format(MonthLayout)); err != nil {
 			return nil, err
 		}
 	}
@@ -107,7 +107,7 @@ func showReport(v *visit) (any, error) {
 }
 
 // link is the address of a page about a period of the report's merchants, with further parameters.
-func (r *reportView) link(path string, p period, pairs ...string) string {
+func (r *reportView) link(path string, p Period, pairs ...string) string {
 	q := query(p)
 	if r.All {
 		q.Set("currency", r.Currency)
@@ -118,7 +118,7 @@ func (r *reportView) link(path string, p period, pairs ...string) string {
 	return Root + path + "?" + q.Encode()
 }
 
-func (r *reportView) addControls(v *visit) {
+func (r *reportView) addControls(v *Visit) {
 	groupings := []string{"month", "day", "reason", "agent", "item", "customer", "rule"}
 	if r.All {
 		groupings = append(groupings, "merchant")
@@ -127,7 +127,7 @@ func (r *reportView) addControls(v *visit) {
 		r.By = "reason"
 	}
 	for _, by := range groupings {
-		r.Groupings = append(r.Groupings, choice{v.say("report.by." + by), r.link("/report", r.Period, "by", by) + "#groups", by == r.By})
+		r.Groupings = append(r.Groupings, Choice{Name: v.Say("report.by." + by), Href: r.link("/report", r.Period, "by", by) + "#groups", Here: by == r.By})
 	}
 	r.Sort = v.FormValue("sort")
 	if !slices.Contains(sortsBy(r.By), r.Sort) {
@@ -137,48 +137,48 @@ func (r *reportView) addControls(v *visit) {
 		name string
 		days int
 	}{{"report.preset.today", 1}, {"report.preset.week", 7}} {
-		p := periodOf(report.LastDays(v.c.now().In(v.zone), preset.days))
-		r.Presets = append(r.Presets, choice{v.say(preset.name), r.link("/report", p, "by", r.By), p == r.Period})
+		p := periodOf(report.LastDays(v.Console.Now().In(v.Zone), preset.days))
+		r.Presets = append(r.Presets, Choice{Name: v.Say(preset.name), Href: r.link("/report", p, "by", r.By), Here: p == r.Period})
 	}
 	for _, n := range []int{1, 3, 12} {
-		r.Presets = append(r.Presets, choice{v.say("report.preset." + strconv.Itoa(n)), r.link("/report", monthsUpTo(last(r.Period), n), "by", r.By), n == r.Period.months()})
+		r.Presets = append(r.Presets, Choice{Name: v.Say("report.preset." + strconv.Itoa(n)), Href: r.link("/report", MonthsUpTo(last(r.Period), n), "by", r.By), Here: n == r.Period.Months()})
 	}
-	if r.Before = r.link("/report", shift(r.Period, -1), "by", r.By); r.Period.To() < v.c.now().In(v.zone).Format(time.DateOnly) {
+	if r.Before = r.link("/report", shift(r.Period, -1), "by", r.By); r.Period.To() < v.Console.Now().In(v.Zone).Format(time.DateOnly) {
 		r.After = r.link("/report", shift(r.Period, 1), "by", r.By)
 	}
 }
 
 // addScopes links from a merchant to its currency, and from there to the others.
-func (r *reportView) addScopes(v *visit) (err error) {
-	if v.oneShop() {
+func (r *reportView) addScopes(v *Visit) (err error) {
+	if v.OneShop() {
 		return nil
 	}
 	currencies := []string{r.Currency}
 	if r.All {
-		currencies, err = allCurrencies(v)
+		currencies, err = AllCurrencies(v)
 		currencies = slices.DeleteFunc(currencies, func(c string) bool { return c == r.Currency })
 	}
 	for _, c := range currencies {
-		r.Scopes = append(r.Scopes, choice{Name: v.say("report.all", "currency", c), Href: r.link("/report", r.Period, "by", r.By, "merchant", "", "currency", c)})
+		r.Scopes = append(r.Scopes, Choice{Name: v.Say("report.all", "currency", c), Href: r.link("/report", r.Period, "by", r.By, "merchant", "", "currency", c)})
 	}
 	return err
 }
 
 // days is the period as lists take it.
 func (r *reportView) days() client.Days {
-	return client.Days{From: r.Period.From(), Before: r.Period.end.Format(time.DateOnly)}
+	return client.Days{From: r.Period.From(), Before: r.Period.End.Format(time.DateOnly)}
 }
 
 // addAccounts adds the wallet's summary and the files for the books.
-func (r *reportView) addAccounts(v *visit) error {
-	if v.can("create-export") {
-		r.Files, r.Formats = []string{"payouts", "wallet", "quota"}, exportFormats
-		if v.can("get-reconciliation") { // the roles that see the books
+func (r *reportView) addAccounts(v *Visit) error {
+	if v.Can("create-export") {
+		r.Files, r.Formats = []string{"payouts", "wallet", "quota"}, ExportFormats
+		if v.Can("get-reconciliation") { // the roles that see the books
 			r.Files = append(r.Files, "journal", "trial-balance")
 		}
 	}
-	m, err := v.merchant.WalletPeriod(v.Context(), r.days())
-	r.Money, r.Held = &m, minorOf(types.Sum(m.Closing.Held)) != 0
+	m, err := v.Merchant.WalletPeriod(v.Context(), r.days())
+	r.Money, r.Held = &m, MinorOf(types.Sum(m.Closing.Held)) != 0
 	for _, row := range []struct {
 		sign, name string
 		sum        types.Sum
@@ -192,8 +192,8 @@ func (r *reportView) addAccounts(v *visit) error {
 		{"+", "report.returned", m.Returned},
 		{"+", "report.recovered", m.Recovered},
 	} {
-		if n := minorOf(row.sum); n != 0 {
-			r.Movements = append(r.Movements, keyValue{row.sign + " " + v.say(row.name), shownIn(n, row.sum.Currency)})
+		if n := MinorOf(row.sum); n != 0 {
+			r.Movements = append(r.Movements, KeyValue{Key: row.sign + " " + v.Say(row.name), Value: ShownIn(n, row.sum.Currency)})
 		}
 	}
 	return err
@@ -201,33 +201,33 @@ func (r *reportView) addAccounts(v *visit) error {
 
 // latestMonth leads to the report for the month of the page's newest request. It is nil unless that
 // month is before the given one.
-func latestMonth(v *visit, before string) (*choice, error) {
+func latestMonth(v *Visit, before string) (*Choice, error) {
 	q := url.Values{}
-	if v.coversCurrency() {
+	if v.CoversCurrency() {
 		q.Set("currency", strings.ToUpper(v.FormValue("currency")))
 	}
-	page, err := covered(v).PayoutsPage(v.Context(), client.PayoutFilter{Currency: q.Get("currency")}, client.Page{Limit: 1})
+	page, err := Covered(v).PayoutsPage(v.Context(), client.PayoutFilter{Currency: q.Get("currency")}, client.Page{Limit: 1})
 	if err != nil || len(page.Payouts) == 0 || page.Payouts[0].RequestedDay == "" {
 		return nil, err
 	}
-	month := page.Payouts[0].RequestedDay[:len(monthLayout)]
+	month := page.Payouts[0].RequestedDay[:len(MonthLayout)]
 	if month >= before {
 		return nil, nil
 	}
 	q.Set("month", month)
-	return &choice{Name: month, Href: Root + "/report?" + q.Encode()}, nil
+	return &Choice{Name: month, Href: Root + "/report?" + q.Encode()}, nil
 }
 
 // hasSimulated reports whether the sandbox paid a payout of the period on a ledger that is live now.
 // It looks at the newest, since test payouts come after imported history.
-func hasSimulated(v *visit, days client.Days) (bool, error) {
+func hasSimulated(v *Visit, days client.Days) (bool, error) {
 	filter := client.PayoutFilter{On: days, Statuses: []string{string(domain.Paid)}, Rail: types.SandboxRail}
-	page, err := covered(v).PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
-	return len(page.Payouts) > 0 && isTestPayout(&page.Payouts[0]), err
+	page, err := Covered(v).PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+	return len(page.Payouts) > 0 && IsTestPayout(&page.Payouts[0]), err
 }
 
 // outcomes adds up what became of all requests.
-func outcomes(v *visit, groups []types.StatisticsGroup, currency string) []outcomeRow {
+func outcomes(v *Visit, groups []types.StatisticsGroup, currency string) []outcomeRow {
 	rows := make([]outcomeRow, 0, 9)
 	for _, o := range []struct {
 		name string
@@ -246,18 +246,18 @@ func outcomes(v *visit, groups []types.StatisticsGroup, currency string) []outco
 		var count, sum int64
 		for i := range groups {
 			t := o.of(&groups[i])
-			count, sum = count+t.Count, sum+minorOf(t.Sum)
+			count, sum = count+t.Count, sum+MinorOf(t.Sum)
 		}
 		if count == 0 {
 			continue
 		}
-		rows = append(rows, outcomeRow{v.say("report.outcome." + o.name), showCount(count), sumIn(sum, currency), o.name != "accepted" && o.name != "refused"})
+		rows = append(rows, outcomeRow{v.Say("report.outcome." + o.name), ShowCount(count), SumIn(sum, currency), o.name != "accepted" && o.name != "refused"})
 	}
 	return rows
 }
 
-// minorOf is a sum that the API wrote, in minor units.
-func minorOf(s types.Sum) int64 {
+// MinorOf is a sum that the API wrote, in minor units.
+func MinorOf(s types.Sum) int64 {
 	text, negative := strings.CutPrefix(s.Amount, "-")
 	m, _ := domain.ParseMoney(text, domain.Currency(s.Currency)) // it wrote it
 	if negative {
@@ -266,4 +266,5 @@ func minorOf(s types.Sum) int64 {
 	return m.Minor
 }
 
-func sumIn(n int64, currency string) types.Sum { return types.Sum(minor(n, domain.Currency(currency))) }
+// SumIn is Minor for a sum.
+func SumIn(n int64, currency string) types.Sum { return types.Sum(Minor(n, domain.Currency(currency))) }

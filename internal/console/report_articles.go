@@ -17,29 +17,29 @@ type articleFindings struct {
 type unusualArticle struct{ Name, Href, Rate, Excess, Reason, ReasonHref string }
 
 // addArticles completes a table by item.
-func (r *reportView) addArticles(v *visit, t *reportTable, found *types.Statistics) {
+func (r *reportView) addArticles(v *Visit, t *reportTable, found *types.Statistics) {
 	t.Articles = &articleFindings{}
 	if len(found.Rates) == 0 {
-		t.Articles.Unknown = v.say("report.rate.unknown")
+		t.Articles.Unknown = v.Say("report.rate.unknown")
 		if found.SalesFailed {
-			t.Articles.Unknown = v.say("report.sales.failed")
+			t.Articles.Unknown = v.Say("report.sales.failed")
 		}
 		return
 	}
 	shop := found.Rates[0] // the report has one currency
 	t.Articles.ShopRate = shop.Rate
-	t.Total.Orders, t.Total.Rate = showCount(shop.Orders), shop.Rate
+	t.Total.Orders, t.Total.Rate = ShowCount(shop.Orders), shop.Rate
 	for _, a := range shop.Unusual {
-		rate := v.say("report.unusual.rate", "rate", a.Rate, "shop", shop.Rate)
+		rate := v.Say("report.unusual.rate", "rate", a.Rate, "shop", shop.Rate)
 		if a.Orders == 0 {
-			rate = v.say("report.unusual.unsold", "count", showCount(a.Payouts))
+			rate = v.Say("report.unusual.unsold", "count", ShowCount(a.Payouts))
 		}
 		t.Articles.Unusual = append(t.Articles.Unusual, unusualArticle{
 			Name:       a.Name,
 			Href:       r.link("/records", r.Period, "item", a.Name, "booked", "yes"),
 			Rate:       rate,
-			Excess:     v.say("report.unusual.excess", "money", shownIn(minorOf(a.Excess), r.Currency)),
-			Reason:     v.say("report.unusual.reason", "reason", reasonName(v, a.Reason), "part", showCount(a.ReasonPayouts), "whole", showCount(a.Payouts)),
+			Excess:     v.Say("report.unusual.excess", "money", ShownIn(MinorOf(a.Excess), r.Currency)),
+			Reason:     v.Say("report.unusual.reason", "reason", ReasonName(v, a.Reason), "part", ShowCount(a.ReasonPayouts), "whole", ShowCount(a.Payouts)),
 			ReasonHref: r.link("/records", r.Period, "item", a.Name, "booked", "yes", "reason", a.Reason),
 		})
 		for i := range t.Rows {
@@ -50,13 +50,13 @@ func (r *reportView) addArticles(v *visit, t *reportTable, found *types.Statisti
 
 // sumGroup is the figures of one row. An item or a customer does not count a payout that came back, and an
 // article counts every payout that it has a share of.
-func sumGroup(g types.StatisticsGroup) reportSum {
-	s := sumGroups(g)
+func sumGroup(g types.StatisticsGroup) ReportSum {
+	s := SumGroups(g)
 	if g.Compensations != nil {
-		s.payouts = *g.Compensations
+		s.Payouts = *g.Compensations
 	}
 	if g.Article != nil {
-		s.payouts, s.refused = g.Article.Payouts, g.Article.Refused
+		s.Payouts, s.Refused = g.Article.Payouts, g.Article.Refused
 	}
 	return s
 }
@@ -68,13 +68,13 @@ type countRow struct {
 }
 
 // countRows make up for what sumGroup leaves out, and for what it counts more than once.
-func countRows(v *visit, groups []types.StatisticsGroup) []countRow {
-	returned, shared := countRow{name: v.say("report.count.returned")}, countRow{name: v.say("report.count.shared")}
+func countRows(v *Visit, groups []types.StatisticsGroup) []countRow {
+	returned, shared := countRow{name: v.Say("report.count.returned")}, countRow{name: v.Say("report.count.shared")}
 	for _, g := range groups {
 		once, shown := *cmp.Or(g.Compensations, &g.Booked.Paid.Count), sumGroup(g)
 		returned.payouts += g.Booked.Paid.Count - once
-		shared.payouts += once - shown.payouts
-		shared.refused += g.Refused.Count - shown.refused
+		shared.payouts += once - shown.Payouts
+		shared.refused += g.Refused.Count - shown.Refused
 	}
 	return slices.DeleteFunc([]countRow{returned, shared}, func(row countRow) bool { return row.payouts == 0 && row.refused == 0 })
 }
@@ -85,6 +85,6 @@ func (row *reportRow) addRate(a *types.ArticleRate) {
 	}
 	row.Orders, row.Rate = "–", cmp.Or(a.Rate, "–")
 	if a.Orders > 0 {
-		row.Orders = showCount(a.Orders)
+		row.Orders = ShowCount(a.Orders)
 	}
 }

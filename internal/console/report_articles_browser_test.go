@@ -9,29 +9,29 @@ func TestStoryArticles(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	s := newSite(t)
+	s := NewSite(t)
 	teaShop(s)
-	b := newChrome(t, s).tab(look{desk, "en", false, true})
+	b := NewChrome(t, s).Tab(Look{Width: Desk, Lang: "en", Dark: false, Script: true})
 	for _, lang := range []string{"en", "zh-Hans"} {
-		for _, width := range []int64{desk, phone} {
-			b.turn(look{width, lang, false, true})
-			b.as("owner")
-			b.open(Root + "/report")
-			b.press(`#groups .tabs a[href*="by=item"]`)
-			b.has("#unusual li")
-			b.sound("articles-" + lang)
-			b.press(`#groups thead a[href*="sort=rate"]`)
-			b.has("#groups tbody tr:first-child .badge")
-			b.press("#unusual li > a")
-			b.sees("¥25.00")
-			b.sound("articles-list-" + lang)
+		for _, width := range []int64{Desk, Phone} {
+			b.Turn(Look{Width: width, Lang: lang, Dark: false, Script: true})
+			b.As("owner")
+			b.Open(Root + "/report")
+			b.Press(`#groups .tabs a[href*="by=item"]`)
+			b.Has("#unusual li")
+			b.Sound("articles-" + lang)
+			b.Press(`#groups thead a[href*="sort=rate"]`)
+			b.Has("#groups tbody tr:first-child .badge")
+			b.Press("#unusual li > a")
+			b.Sees("¥25.00")
+			b.Sound("articles-list-" + lang)
 
-			b.as("agent")
-			b.open(Root + "/pay?order=tea-7")
-			b.choose(`#extras summary`)
-			b.choose(`[name="article"][value="Coaster"]`)
-			b.has(`[name="article"][value="Coaster"]:checked`)
-			b.sound("articles-pay-" + lang)
+			b.As("agent")
+			b.Open(Root + "/pay?order=tea-7")
+			b.Choose(`#extras summary`)
+			b.Choose(`[name="article"][value="Coaster"]`)
+			b.Has(`[name="article"][value="Coaster"]:checked`)
+			b.Sound("articles-pay-" + lang)
 		}
 	}
 }

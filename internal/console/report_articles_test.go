@@ -23,7 +23,7 @@ const (
 
 // teaShop has sold 8 teapots, each with another article, and 200 tins. It has paid for four
 // teapots' orders and three tins.
-func teaShop(s *site) {
+func teaShop(s *Site) {
 	placed := clocktest.Now().Add(-time.Minute)
 	var all []types.OrderPut
 	for i := range 208 {
@@ -37,53 +37,53 @@ func teaShop(s *site) {
 			State: "completed", Customer: fmt.Sprint("buyer", i), Articles: &articles, Total: apitest.CNY("100.00"), PlacedAt: &placed,
 		}})
 	}
-	if _, err := s.As(apitest.Platform).Merchant("m1").PutOrders(s.t.Context(), all); err != nil {
-		s.t.Fatal(err)
+	if _, err := s.As(apitest.Platform).Merchant("m1").PutOrders(s.T.Context(), all); err != nil {
+		s.T.Fatal(err)
 	}
 	for _, i := range []int{0, 1, 2, 3, 4, 9, 10, 11} {
-		s.pay(fmt.Sprint("tea-", i), "10.00")
+		s.Pay(fmt.Sprint("tea-", i), "10.00")
 	}
 }
 
 func TestReportNamesTheUnusualArticle(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	teaShop(s)
-	b := s.as(apitest.Owner)
-	page := b.get(Root + "/report?by=item")
-	named := linksOf(page, `<ol><li>`, "")
-	if len(named) != 1 || strings.Count(page.html, "above the shop") != 1 || !strings.Contains(s.shownText(page, "unusual"), glassTeapot) {
-		t.Fatalf("it names %q: %s", named, s.shownText(page, "unusual"))
+	b := s.BrowserAs(apitest.Owner)
+	page := b.Get(Root + "/report?by=item")
+	named := LinksOf(page, `<ol><li>`, "")
+	if len(named) != 1 || strings.Count(page.HTML, "above the shop") != 1 || !strings.Contains(s.ShownText(page, "unusual"), glassTeapot) {
+		t.Fatalf("it names %q: %s", named, s.ShownText(page, "unusual"))
 	}
-	page.has(t, "62.50", "3.85", "23.46")
-	list := b.get(named[0])
-	if list.has(t, "25.00"); len(listed(list)) != 5 {
-		t.Errorf("the teapot's list has %v", listed(list))
+	page.Has(t, "62.50", "3.85", "23.46")
+	list := b.Get(named[0])
+	if list.Has(t, "25.00"); len(Listed(list)) != 5 {
+		t.Errorf("the teapot's list has %v", Listed(list))
 	}
 	for sort, first := range map[string]string{"net": teaTin, "orders": teaTin, "payouts": glassTeapot, "rate": glassTeapot} {
-		_, rows, _ := strings.Cut(b.get(Root+"/report?by=item&sort="+sort).html, "<tbody>")
+		_, rows, _ := strings.Cut(b.Get(Root+"/report?by=item&sort="+sort).HTML, "<tbody>")
 		if row, _, _ := strings.Cut(rows, "</tr>"); !strings.Contains(row, first) {
 			t.Errorf("by %s, the first row is %s", sort, row)
 		}
 	}
-	if found := listed(b.get(Root + "/records?item_part=BAMBOO")); len(found) != 2 {
+	if found := Listed(b.Get(Root + "/records?item_part=BAMBOO")); len(found) != 2 {
 		t.Errorf("a part of a name finds %v", found)
 	}
 }
 
 func TestAgentChoosesTheArticle(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	teaShop(s)
-	b, shop := s.as(apitest.Agent), s.As(apitest.Platform).Merchant("m1")
-	b.get(Root+"/pay?order=tea-13").lacks(t, `name="article"`)
-	asked := b.pressOn(b.get(Root+"/pay?order=tea-7"), "ask", "amount", "30.00", "reason", "quality", "article", "Coaster")
-	b.get(Root+"/pay?order=tea-7&case="+payoutAt(asked)+"-D1").has(t, `value="Coaster" checked`)
-	no := strings.TrimPrefix(asked.at, Root+"/records/")
-	if got := s.payout(no).Article; got != "Coaster" {
+	b, shop := s.BrowserAs(apitest.Agent), s.As(apitest.Platform).Merchant("m1")
+	b.Get(Root+"/pay?order=tea-13").Lacks(t, `name="article"`)
+	asked := b.PressOn(b.Get(Root+"/pay?order=tea-7"), "ask", "amount", "30.00", "reason", "quality", "article", "Coaster")
+	b.Get(Root+"/pay?order=tea-7&case="+PayoutAt(asked)+"-D1").Has(t, `value="Coaster" checked`)
+	no := strings.TrimPrefix(asked.At, Root+"/records/")
+	if got := s.Payout(no).Article; got != "Coaster" {
 		t.Fatalf("the payout is for %q", got)
 	}
-	if slices.Contains(listed(b.get(Root+"/records?item_part=600ml")), no) {
+	if slices.Contains(Listed(b.Get(Root+"/records?item_part=600ml")), no) {
 		t.Error("the payout counts for the teapot too")
 	}
 	story, err := shop.PayoutEvents(t.Context(), no)

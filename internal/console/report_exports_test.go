@@ -23,14 +23,15 @@ func (c *movableClock) Now() time.Time { return clocktest.Now().Add(time.Duratio
 
 func (c *movableClock) set(to time.Time) { c.ahead.Store(int64(to.Sub(clocktest.Now()))) }
 
-// csvTable is a CSV file, whose rows are by heading.
-type csvTable []map[string]string
+// CsvTable is a CSV file, whose rows are by heading.
+type CsvTable []map[string]string
 
-func readCSV(t *testing.T, file shown) (rows csvTable) {
+// ReadCSV parses a downloaded table.
+func ReadCSV(t *testing.T, file Shown) (rows CsvTable) {
 	t.Helper()
-	lines, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(file.html, "\ufeff"))).ReadAll()
+	lines, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(file.HTML, "\ufeff"))).ReadAll()
 	if err != nil || len(lines) < 2 {
-		t.Fatalf("%v: %.2000s", err, file.html)
+		t.Fatalf("%v: %.2000s", err, file.HTML)
 	}
 	for _, line := range lines[1:] {
 		row := map[string]string{}
@@ -42,8 +43,8 @@ func readCSV(t *testing.T, file shown) (rows csvTable) {
 	return rows
 }
 
-// numberOf reads a count, or an amount in minor units. An empty cell is 0.
-func numberOf(t *testing.T, text string) int64 {
+// NumberOf reads a count, or an amount in minor units. An empty cell is 0.
+func NumberOf(t *testing.T, text string) int64 {
 	t.Helper()
 	n, err := strconv.ParseInt(strings.NewReplacer("¥", "", ",", "", ".", "", "−", "-").Replace(text), 10, 64)
 	if err != nil && text != "" {
@@ -53,7 +54,7 @@ func numberOf(t *testing.T, text string) int64 {
 }
 
 // sumColumn adds up a column, optionally only in the rows where another column has a value.
-func sumColumn(rows csvTable, t *testing.T, column string, where ...string) (total int64) {
+func sumColumn(rows CsvTable, t *testing.T, column string, where ...string) (total int64) {
 	t.Helper()
 	for _, row := range rows {
 		cell, ok := row[column]
@@ -61,7 +62,7 @@ func sumColumn(rows csvTable, t *testing.T, column string, where ...string) (tot
 			t.Fatalf("no column %s in %v", column, row)
 		}
 		if len(where) == 0 || row[where[0]] == where[1] {
-			total += numberOf(t, cell)
+			total += NumberOf(t, cell)
 		}
 	}
 	return total
@@ -69,43 +70,43 @@ func sumColumn(rows csvTable, t *testing.T, column string, where ...string) (tot
 
 // acrossAMonthsEnd pays 34.00 and 20.00 in one month. In the next, it pays 33.00 that were requested before,
 // and 8.00 for two articles; the 20.00 come back, and 5.00 are recovered.
-func acrossAMonthsEnd(t *testing.T) (s *formSite, first time.Time) {
-	now, wall := clocktest.Now().In(time.FixedZone("", int(shanghai.Seconds()))), &movableClock{}
+func acrossAMonthsEnd(t *testing.T) (s *FormSite, first time.Time) {
+	now, wall := clocktest.Now().In(time.FixedZone("", int(Shanghai.Seconds()))), &movableClock{}
 	midnight := time.Date(now.Year(), now.Month()+1, 1, 0, 0, 0, 0, now.Location())
 	wall.set(midnight.Add(-2 * time.Hour))
-	s = &formSite{site: newSiteOn(t, wall, nil, nil)}
-	s.must(nil, s.Shop(t.Context()))
+	s = &FormSite{Site: NewSiteOn(t, wall, nil, nil)}
+	s.Must(nil, s.Shop(t.Context()))
 	for no, articles := range map[string][]string{"7001": {"Tin"}, "7002": {"Tray"}, "7003": {"Tin"}, "7004": {"Tin", "Tray"}} {
 		facts := types.OrderFacts{State: "completed", Customer: "buyer" + no, Articles: &articles, Total: apitest.CNY("300.00"), PlacedAt: new(wall.Now())}
-		s.must(nil, s.platform().PutOrder(t.Context(), no, facts))
+		s.Must(nil, s.Platform().PutOrder(t.Context(), no, facts))
 	}
-	kept, returned := s.pay("7001", "34.00"), s.pay("7002", "20.00")
+	kept, returned := s.Pay("7001", "34.00"), s.Pay("7002", "20.00")
 	wall.set(midnight.Add(-2 * time.Minute))
-	late := s.ask(apitest.Agent, types.PayoutRequest{OrderNo: "7003", Money: apitest.CNY("33.00"), Reason: "quality"}).PayoutNo
+	late := s.Ask(apitest.Agent, types.PayoutRequest{OrderNo: "7003", Money: apitest.CNY("33.00"), Reason: "quality"}).PayoutNo
 	code, err := s.Code(t.Context(), late)
-	s.must(nil, err)
+	s.Must(nil, err)
 	wall.set(midnight.Add(time.Second))
-	s.must(s.As(apitest.Agent).Merchant("m1").Confirm(t.Context(), late, code))
-	poll.Until(t, "it is paid", func() bool { return s.payout(late).Status == "PAID" })
-	s.giveBack(returned)
-	s.must(s.platform().RecordRecovery(t.Context(), kept, types.Recovered{Money: apitest.CNY("5.00")}))
-	s.pay("7004", "8.00")
-	s.setClock(wall.Now())
+	s.Must(s.As(apitest.Agent).Merchant("m1").Confirm(t.Context(), late, code))
+	poll.Until(t, "it is paid", func() bool { return s.Payout(late).Status == "PAID" })
+	s.GiveBack(returned)
+	s.Must(s.Platform().RecordRecovery(t.Context(), kept, types.Recovered{Money: apitest.CNY("5.00")}))
+	s.Pay("7004", "8.00")
+	s.SetClock(wall.Now())
 	return s, midnight.AddDate(0, -1, 0)
 }
 
 func TestEachExportOfTheReportAddsUpToItsFigure(t *testing.T) {
 	t.Parallel()
 	s, first := acrossAMonthsEnd(t)
-	b := s.session(apitest.Owner)
+	b := s.Session(apitest.Owner)
 	second := first.AddDate(0, 1, 0)
 	for query, want := range map[string]struct{ net, returned, payouts, accepted, closing int64 }{
-		"month=" + first.Format(monthLayout):  {5400, 0, 2, 8700, 94600},
-		"month=" + second.Format(monthLayout): {1600, 2000, 2, 800, 93000},
+		"month=" + first.Format(MonthLayout):  {5400, 0, 2, 8700, 94600},
+		"month=" + second.Format(MonthLayout): {1600, 2000, 2, 800, 93000},
 
 		"from=" + first.Format(time.DateOnly) + "&to=" + second.Format(time.DateOnly): {7000, 2000, 4, 9500, 93000},
 	} {
-		page := b.get(Root + "/report?" + query)
+		page := b.Get(Root + "/report?" + query)
 		check := func(what string, got, want int64) {
 			t.Helper()
 			if got != want {
@@ -113,17 +114,17 @@ func TestEachExportOfTheReportAddsUpToItsFigure(t *testing.T) {
 			}
 		}
 		lastCell := func(label string) int64 {
-			return numberOf(t, regexp.MustCompile(english(label) + `</th>(?:<td>[^<]*</td>)?<td>([^<]*)</td></tr>`).FindStringSubmatch(page.html)[1])
+			return NumberOf(t, regexp.MustCompile(English(label) + `</th>(?:<td>[^<]*</td>)?<td>([^<]*)</td></tr>`).FindStringSubmatch(page.HTML)[1])
 		}
-		check("net paid", numberOf(t, figure(t, page, "report.net")), want.net)
-		check("the number of payouts", numberOf(t, figure(t, page, "report.payouts")), want.payouts)
+		check("net paid", NumberOf(t, Figure(t, page, "report.net")), want.net)
+		check("the number of payouts", NumberOf(t, Figure(t, page, "report.payouts")), want.payouts)
 		check("the closing balance", lastCell("report.closing"), want.closing)
 		check("the accepted amount", lastCell("report.outcome.accepted"), want.accepted)
 
-		files := map[string]csvTable{}
-		for _, f := range readDocument(t, page).forms {
-			if values := f.values(isHidden); values.Has("what") {
-				files[values.Get("what")] = readCSV(t, b.submit(f, with(values, "format", "csv")).shown)
+		files := map[string]CsvTable{}
+		for _, f := range ReadDocument(t, page).Forms {
+			if values := f.Values(IsHidden); values.Has("what") {
+				files[values.Get("what")] = ReadCSV(t, b.Submit(f, With(values, "format", "csv")).Shown)
 			}
 		}
 		check("the number of exports", int64(len(files)), 5)
@@ -134,24 +135,24 @@ func TestEachExportOfTheReportAddsUpToItsFigure(t *testing.T) {
 		for _, books := range []string{"journal", "trial-balance"} {
 			var net int64
 			for _, account := range []string{"paid", "returned", "recovered"} {
-				name := english("journal.account." + account)
+				name := English("journal.account." + account)
 				net += sumColumn(files[books], t, "debit", "account_name", name) - sumColumn(files[books], t, "credit", "account_name", name)
 			}
 			check(books, net, want.net)
 		}
-		check("the wallet's account", sumColumn(files["trial-balance"], t, "closing_debit", "account_name", english("journal.account.wallet")+":m1"), want.closing)
+		check("the wallet's account", sumColumn(files["trial-balance"], t, "closing_debit", "account_name", English("journal.account.wallet")+":m1"), want.closing)
 
 		for _, by := range []string{"month", "day", "reason", "agent", "item", "customer", "rule"} {
-			grouped := b.get(Root + "/report?" + query + "&by=" + by)
-			rows := readCSV(t, b.get(html.UnescapeString(regexp.MustCompile(`href="([^"]+)" download`).FindStringSubmatch(grouped.html)[1])))
-			check("the net by "+by, sumColumn(rows, t, english("report.net")), want.net)
-			check("the payouts by "+by, sumColumn(rows, t, english("report.payouts")), want.payouts)
+			grouped := b.Get(Root + "/report?" + query + "&by=" + by)
+			rows := ReadCSV(t, b.Get(html.UnescapeString(regexp.MustCompile(`href="([^"]+)" download`).FindStringSubmatch(grouped.HTML)[1])))
+			check("the net by "+by, sumColumn(rows, t, English("report.net")), want.net)
+			check("the payouts by "+by, sumColumn(rows, t, English("report.payouts")), want.payouts)
 			if by == "rule" { // its table counts refusals
 				continue
 			}
 			var counts []int64 // the last is the total
-			for _, m := range regexp.MustCompile(`<td class="share">[^<]*</td><td>([^<]*)</td>`).FindAllStringSubmatch(grouped.html, -1) {
-				counts = append(counts, numberOf(t, m[1]))
+			for _, m := range regexp.MustCompile(`<td class="share">[^<]*</td><td>([^<]*)</td>`).FindAllStringSubmatch(grouped.HTML, -1) {
+				counts = append(counts, NumberOf(t, m[1]))
 			}
 			var sum int64
 			for _, n := range counts[:len(counts)-1] {
@@ -163,6 +164,6 @@ func TestEachExportOfTheReportAddsUpToItsFigure(t *testing.T) {
 	}
 
 	// The first day of a month is compared with one day, not with the month before, which has requests.
-	page := b.get(Root + "/report?month=" + second.Format(monthLayout))
-	page.has(t, english("report.previous.none", "period", first.Format(time.DateOnly)))
+	page := b.Get(Root + "/report?month=" + second.Format(MonthLayout))
+	page.Has(t, English("report.previous.none", "period", first.Format(time.DateOnly)))
 }

@@ -17,37 +17,38 @@ const (
 	maxTicks = 6
 )
 
-// reportSum adds up groups of one currency, in minor units.
-type reportSum struct {
-	bookedSum
-	requests, refused, refusedAmount int64
-	sales, orders, netOfSales        int64 // of the groups whose sales are known
-	payoutsOfSales                   int64 // likewise
-	salesFailed                      bool
+// ReportSum adds up groups of one currency, in minor units.
+type ReportSum struct {
+	BookedSum
+	Requests, Refused, RefusedAmount int64
+	Sales, Orders, NetOfSales        int64 // of the groups whose sales are known
+	PayoutsOfSales                   int64 // likewise
+	SalesFailed                      bool
 }
 
-func sumGroups(groups ...types.StatisticsGroup) (s reportSum) {
+// SumGroups adds up groups of statistics.
+func SumGroups(groups ...types.StatisticsGroup) (s ReportSum) {
 	for _, g := range groups {
-		s.add(g.Booked)
-		s.requests, s.refused, s.refusedAmount = s.requests+g.Accepted.Count+g.Refused.Count, s.refused+g.Refused.Count, s.refusedAmount+minorOf(g.Refused.Sum)
+		s.Add(g.Booked)
+		s.Requests, s.Refused, s.RefusedAmount = s.Requests+g.Accepted.Count+g.Refused.Count, s.Refused+g.Refused.Count, s.RefusedAmount+MinorOf(g.Refused.Sum)
 		if g.Sales != nil {
-			s.sales, s.orders, s.netOfSales = s.sales+minorOf(g.Sales.Sum), s.orders+g.Sales.Count, s.netOfSales+minorOf(g.Booked.Net)
-			s.payoutsOfSales += g.Booked.Paid.Count
+			s.Sales, s.Orders, s.NetOfSales = s.Sales+MinorOf(g.Sales.Sum), s.Orders+g.Sales.Count, s.NetOfSales+MinorOf(g.Booked.Net)
+			s.PayoutsOfSales += g.Booked.Paid.Count
 		}
 	}
 	return s
 }
 
-func active(s reportSum) bool { return s.requests > 0 || asBooked(s.bookedSum) }
+func active(s ReportSum) bool { return s.Requests > 0 || asBooked(s.BookedSum) }
 
 // lacksOrders reports whether too few of the period's orders are stored for a share of sales to mean anything.
-func lacksOrders(s reportSum) bool { return s.orders < s.payoutsOfSales || s.sales < s.netOfSales }
+func lacksOrders(s ReportSum) bool { return s.Orders < s.PayoutsOfSales || s.Sales < s.NetOfSales }
 
-func shareOfSales(s reportSum) string {
+func shareOfSales(s ReportSum) string {
 	if lacksOrders(s) {
 		return "–"
 	}
-	return percent(s.netOfSales, s.sales, 2)
+	return percent(s.NetOfSales, s.Sales, 2)
 }
 
 // percent is a dash if there is no whole.
@@ -58,9 +59,9 @@ func percent(part, whole int64, decimals int) string {
 	return strings.Replace(strconv.FormatFloat(100*float64(part)/float64(whole), 'f', decimals, 64), "-", "−", 1) + "%"
 }
 
-// showCount is a count with separators.
-func showCount(n int64) string {
-	text, _ := showMoney(types.Sum{Amount: strconv.FormatInt(n, 10)}) // it accepts a Sum
+// ShowCount is a count with separators.
+func ShowCount(n int64) string {
+	text, _ := ShowMoney(types.Sum{Amount: strconv.FormatInt(n, 10)}) // it accepts a Sum
 	return text
 }
 
@@ -68,12 +69,12 @@ func showCount(n int64) string {
 type headline struct {
 	Name, Value, Href string
 	Basis             string
-	Parts             []keyValue
+	Parts             []KeyValue
 	Before, Change    string
 }
 
 // statistics reads a period. A limit of 0 is the API's.
-func (r *reportView) statistics(v *visit, p period, by string, limit int) (types.Statistics, error) {
+func (r *reportView) statistics(v *Visit, p Period, by string, limit int) (types.Statistics, error) {
 	f := client.StatisticsFilter{By: by, From: p.From(), To: p.To(), Currency: r.Currency, Sales: byTime(by), Limit: limit}
 	if rankedByAPI(by) || by == "agent" || by == "merchant" { // of too many, the API names the first
 		f.Sort = r.Sort
@@ -81,12 +82,12 @@ func (r *reportView) statistics(v *visit, p period, by string, limit int) (types
 	if by == "agent" {
 		f.By = "requested_by"
 	}
-	return covered(v).Statistics(v.Context(), f)
+	return Covered(v).Statistics(v.Context(), f)
 }
 
 func byTime(by string) bool { return by == "day" || by == "month" }
 
-func (r *reportView) addFigures(v *visit) error {
+func (r *reportView) addFigures(v *Visit) error {
 	unit := "month"
 	if days(r.Period) <= maxDailyTrend {
 		unit = "day"
@@ -95,21 +96,21 @@ func (r *reportView) addFigures(v *visit) error {
 	if err != nil {
 		return err
 	}
-	today := v.c.now().In(v.zone)
-	compared := periodOf(r.Period.span().Before(today))
+	today := v.Console.Now().In(v.Zone)
+	compared := periodOf(r.Period.Span().Before(today))
 	earlier, err := r.statistics(v, compared, unit, 0)
 	if err != nil {
 		return err
 	}
-	now, before := sumGroups(found.Groups...), sumGroups(earlier.Groups...)
-	now.salesFailed = found.SalesFailed
+	now, before := SumGroups(found.Groups...), SumGroups(earlier.Groups...)
+	now.SalesFailed = found.SalesFailed
 	r.Compared, r.HasEarlier = name(compared, v), active(before)
 	if r.Headlines = r.headlines(v, now); active(before) {
 		for i, h := range r.headlines(v, before) {
 			r.Headlines[i].Before = h.Value
 		}
-		r.Headlines[0].Change = showChange(before.net, now.net)
-		r.Headlines[1].Change = showChange(before.payouts, now.payouts)
+		r.Headlines[0].Change = showChange(before.Net, now.Net)
+		r.Headlines[1].Change = showChange(before.Payouts, now.Payouts)
 		r.Running = r.running(v, today)
 	}
 	if active(now) || active(before) {
@@ -134,49 +135,49 @@ func showChange(before, now int64) string {
 }
 
 // running is "" unless the period includes today.
-func (r *reportView) running(v *visit, today time.Time) string {
-	switch day := r.Period.span().Running(today); day {
+func (r *reportView) running(v *Visit, today time.Time) string {
+	switch day := r.Period.Span().Running(today); day {
 	case 0:
 		return ""
 	case days(r.Period):
-		return v.say("report.running.today")
+		return v.Say("report.running.today")
 	default:
-		return v.say("report.running", "n", day, "days", days(r.Period))
+		return v.Say("report.running", "n", day, "days", days(r.Period))
 	}
 }
 
-func (r *reportView) headlines(v *visit, s reportSum) []headline {
+func (r *reportView) headlines(v *Visit, s ReportSum) []headline {
 	var list, average string
-	if asBooked(s.bookedSum) {
+	if asBooked(s.BookedSum) {
 		list = r.link("/records", r.Period, "booked", "yes")
 	}
-	if s.payouts > 0 {
-		average = v.say("report.average", "money", shownIn((s.paid+s.payouts/2)/s.payouts, r.Currency))
+	if s.Payouts > 0 {
+		average = v.Say("report.average", "money", ShownIn((s.Paid+s.Payouts/2)/s.Payouts, r.Currency))
 	}
-	sales := v.say("report.sales.of", "money", shownIn(s.sales, r.Currency), "count", showCount(s.orders))
+	sales := v.Say("report.sales.of", "money", ShownIn(s.Sales, r.Currency), "count", ShowCount(s.Orders))
 	switch {
-	case s.salesFailed:
-		sales = v.say("report.sales.failed")
-	case s.sales == 0:
-		sales = v.say("report.sales.unknown")
+	case s.SalesFailed:
+		sales = v.Say("report.sales.failed")
+	case s.Sales == 0:
+		sales = v.Say("report.sales.unknown")
 	case lacksOrders(s):
-		sales = v.say("report.sales.few", "count", showCount(s.orders))
-	case s.netOfSales != s.net:
-		sales = v.say("report.sales.part", "money", shownIn(s.sales, r.Currency))
+		sales = v.Say("report.sales.few", "count", ShowCount(s.Orders))
+	case s.NetOfSales != s.Net:
+		sales = v.Say("report.sales.part", "money", ShownIn(s.Sales, r.Currency))
 	}
 	return []headline{
-		{Name: v.say("report.net"), Value: shownIn(s.net, r.Currency), Href: list, Parts: s.parts(v, r.Currency)},
-		{Name: v.say("report.payouts"), Value: showCount(s.payouts), Basis: average},
-		{Name: v.say("report.sales"), Value: shareOfSales(s), Basis: sales},
-		{Name: v.say("report.refused"), Value: percent(s.refused, s.requests, 1), Basis: v.say("report.refused.of", "refused", showCount(s.refused), "requests", showCount(s.requests))},
+		{Name: v.Say("report.net"), Value: ShownIn(s.Net, r.Currency), Href: list, Parts: s.Parts(v, r.Currency)},
+		{Name: v.Say("report.payouts"), Value: ShowCount(s.Payouts), Basis: average},
+		{Name: v.Say("report.sales"), Value: shareOfSales(s), Basis: sales},
+		{Name: v.Say("report.refused"), Value: percent(s.Refused, s.Requests, 1), Basis: v.Say("report.refused.of", "refused", ShowCount(s.Refused), "requests", ShowCount(s.Requests))},
 	}
 }
 
-func (r *reportView) trend(v *visit, unit string, groups []types.StatisticsGroup, compared period, earlier []types.StatisticsGroup) *chart {
-	pointsOf := func(p period, groups []types.StatisticsGroup) (points []point) {
+func (r *reportView) trend(v *Visit, unit string, groups []types.StatisticsGroup, compared Period, earlier []types.StatisticsGroup) *chart {
+	pointsOf := func(p Period, groups []types.StatisticsGroup) (points []point) {
 		net := map[string]int64{}
 		for _, g := range groups {
-			net[g.Group] = minorOf(g.Booked.Net)
+			net[g.Group] = MinorOf(g.Booked.Net)
 		}
 		names, parts := split(p, unit)
 		for i, name := range names {
@@ -193,5 +194,5 @@ func (r *reportView) trend(v *visit, unit string, groups []types.StatisticsGroup
 			points[i].Tick = points[i].Name[len("2006-"):]
 		}
 	}
-	return newChart(v, v.say("report.trend."+unit), r.Currency, points)
+	return newChart(v, v.Say("report.trend."+unit), r.Currency, points)
 }

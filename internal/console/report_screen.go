@@ -1,4 +1,4 @@
 package console
 
-// reportScreen has the pages.
-var reportScreen = screen{templates: templateFiles, handlers: []handler{exportsHandler, exportHandler, homeHandler, reportHandler}}
+// ReportScreen has the pages.
+var ReportScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{exportsHandler, exportHandler, homeHandler, reportHandler}}

@@ -27,49 +27,49 @@ func sortsBy(by string) []string {
 // rankedByAPI reports whether a grouping may have more groups than are listed.
 func rankedByAPI(by string) bool { return by == report.ByItem || by == report.ByCustomer }
 
-func (r *reportView) headings(v *visit) map[string]choice {
+func (r *reportView) headings(v *Visit) map[string]Choice {
 	names := map[string]string{
 		sortTime: "report.by." + r.By, sortShareOfSales: "report.sales", sortRequested: "report.requested",
 		report.SortNet: "report.net", report.SortPayouts: "report.payouts", report.SortRefused: "report.outcome.refused",
 		report.SortOrders: "report.orders", report.SortRate: "report.rate",
 	}
-	all := map[string]choice{}
+	all := map[string]Choice{}
 	for _, sort := range sortsBy(r.By) {
 		pairs := []string{"by", r.By, "sort", sort}
 		if v.FormValue("more") != "" {
 			pairs = append(pairs, "more", "yes")
 		}
-		all[sort] = choice{v.say(names[sort]), r.link("/report", r.Period, pairs...) + "#groups", sort == r.Sort}
+		all[sort] = Choice{Name: v.Say(names[sort]), Href: r.link("/report", r.Period, pairs...) + "#groups", Here: sort == r.Sort}
 	}
 	return all
 }
 
-func figureOf(s reportSum, sort string) int64 {
+func figureOf(s ReportSum, sort string) int64 {
 	switch sort {
 	case report.SortPayouts:
-		return s.payouts
+		return s.Payouts
 	case report.SortRefused:
-		return s.refused
+		return s.Refused
 	case sortRequested:
-		return s.refusedAmount
+		return s.RefusedAmount
 	case sortShareOfSales:
-		if s.sales <= 0 {
+		if s.Sales <= 0 {
 			return -1
 		}
-		return int64(1e9 * float64(s.netOfSales) / float64(s.sales))
+		return int64(1e9 * float64(s.NetOfSales) / float64(s.Sales))
 	}
-	return s.net
+	return s.Net
 }
 
 // sorted puts the highest figure first, and the rows without a name last.
 func (r *reportView) sorted(groups []types.StatisticsGroup) []types.StatisticsGroup {
 	type summed struct {
 		*types.StatisticsGroup
-		sum reportSum
+		sum ReportSum
 	}
 	rows := make([]*summed, len(groups)) // a platform has thousands, so each is added up once
 	for i := range groups {
-		rows[i] = &summed{&groups[i], sumGroups(groups[i])}
+		rows[i] = &summed{&groups[i], SumGroups(groups[i])}
 	}
 	slices.SortStableFunc(rows, func(a, b *summed) int {
 		if a.Group == "" || b.Group == "" {
@@ -78,7 +78,7 @@ func (r *reportView) sorted(groups []types.StatisticsGroup) []types.StatisticsGr
 		if r.Sort == sortTime || rankedByAPI(r.By) {
 			return 0
 		}
-		return cmp.Or(cmp.Compare(figureOf(b.sum, r.Sort), figureOf(a.sum, r.Sort)), cmp.Compare(b.sum.net, a.sum.net))
+		return cmp.Or(cmp.Compare(figureOf(b.sum, r.Sort), figureOf(a.sum, r.Sort)), cmp.Compare(b.sum.Net, a.sum.Net))
 	})
 	sorted := make([]types.StatisticsGroup, len(rows))
 	for i, row := range rows {

@@ -19,7 +19,7 @@ import (
 // groupsShown items or customers are listed at first, and moreGroupsShown on request. The download has more.
 const groupsShown, moreGroupsShown = 10, 200
 
-func rowLimit(v *visit, by string) int {
+func rowLimit(v *Visit, by string) int {
 	if by == "rule" || v.FormValue("more") != "" {
 		return moreGroupsShown
 	}
@@ -33,9 +33,9 @@ type reportTable struct {
 	Longest         int64 // bar
 	ByTime, ByRule  bool
 	About, Download string
-	Headings        map[string]choice // by what they sort
+	Headings        map[string]Choice // by what they sort
 	Articles        *articleFindings  // only by item
-	Pager           *pager
+	Pager           *Pager
 }
 
 type reportRow struct {
@@ -47,25 +47,25 @@ type reportRow struct {
 	Rest                            bool // it has no name of its own
 }
 
-func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
+func (r *reportView) table(v *Visit, found *types.Statistics) *reportTable {
 	groups := found.Groups
-	t, total := &reportTable{ByTime: byTime(r.By), ByRule: r.By == "rule"}, sumGroups(groups...)
-	if about := "report.about." + r.By; hasText(about) {
-		t.About = v.say(about)
+	t, total := &reportTable{ByTime: byTime(r.By), ByRule: r.By == "rule"}, SumGroups(groups...)
+	if about := "report.about." + r.By; HasText(about) {
+		t.About = v.Say(about)
 	}
-	if v.can("create-export") {
+	if v.Can("create-export") {
 		t.Download = r.link("/report", r.Period, "by", r.By, "sort", r.Sort, "format", "csv")
 	}
 	t.Headings = r.headings(v)
-	row := func(name string, s reportSum, p period, filter ...string) reportRow {
+	row := func(name string, s ReportSum, p Period, filter ...string) reportRow {
 		out := reportRow{
-			Name: name, Href: r.link("/records", p, filter...), Bar: s.net,
-			Amount: shownIn(s.net, r.Currency), Payouts: showCount(s.payouts), Share: percent(s.net, total.net, 1), Refused: showCount(s.refused),
+			Name: name, Href: r.link("/records", p, filter...), Bar: s.Net,
+			Amount: ShownIn(s.Net, r.Currency), Payouts: ShowCount(s.Payouts), Share: percent(s.Net, total.Net, 1), Refused: ShowCount(s.Refused),
 		}
-		if asBooked(s.bookedSum) {
+		if asBooked(s.BookedSum) {
 			out.Href += "&booked=yes"
 		}
-		if s.refused > 0 { // a refused request may be in any currency
+		if s.Refused > 0 { // a refused request may be in any currency
 			out.RefusedHref = r.link("/records", p, append(filter, "status", string(domain.Refused), "currency", r.Currency)...)
 		}
 		if r.Sort == report.SortPayouts || r.Sort == report.SortRefused || r.Sort == sortRequested {
@@ -75,17 +75,17 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 		case t.ByTime:
 			out.Share = shareOfSales(s)
 		case t.ByRule:
-			out.Href, out.Amount, out.Share = out.RefusedHref, shownIn(s.refusedAmount, r.Currency), percent(s.refused, total.refused, 1)
+			out.Href, out.Amount, out.Share = out.RefusedHref, ShownIn(s.RefusedAmount, r.Currency), percent(s.Refused, total.Refused, 1)
 		}
 		return out
 	}
-	t.Total = row(v.say("report.total"), total, r.Period)
+	t.Total = row(v.Say("report.total"), total, r.Period)
 	names, periods := split(r.Period, r.By)
 	groups = r.sorted(groups)
 	if r.All && (r.By == "merchant" || r.By == "agent") { // a platform has thousands
-		groups, t.Pager = pageOf(v, groups)
+		groups, t.Pager = PageOf(v, groups)
 	}
-	profiles := merchantProfiles{}
+	profiles := MerchantProfiles{}
 	for _, g := range groups {
 		p, filter := r.Period, []string{groupFilters[r.By], g.Group}
 		switch i, found := slices.BinarySearch(names, g.Group); {
@@ -98,13 +98,13 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 		}
 		one := row(r.groupName(v, g), sumGroup(g), p, filter...)
 		if r.By == "merchant" && g.Group != "" {
-			one.Name, _ = profiles.visit(v, g.Group)
+			one.Name, _ = profiles.Visit(v, g.Group)
 		}
 		if r.By == report.ByCustomer && g.Group != "" && len(t.Rows) < groupsShown { // each name takes a search of the period
 			one.Name = r.customerName(v, g.Group)
 		}
 		one.addRate(g.Article)
-		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !hasText("report.without."+r.By) { // no filter selects these
+		if one.Rest = g.Group == ""; g.Others > 0 || one.Rest && !HasText("report.without."+r.By) { // no filter selects these
 			one.Href, one.RefusedHref, one.Bar = "", "", 0
 		}
 		if g.Others > 0 && rankedByAPI(r.By) && rowLimit(v, r.By) == groupsShown {
@@ -115,7 +115,7 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 	for _, c := range countRows(v, found.Groups) {
 		signed := strings.NewReplacer("-", "−").Replace
 		t.Rows = append(t.Rows, reportRow{
-			Name: c.name, Rest: true, Payouts: signed(showCount(c.payouts)), Refused: signed(showCount(c.refused)),
+			Name: c.name, Rest: true, Payouts: signed(ShowCount(c.payouts)), Refused: signed(ShowCount(c.refused)),
 			Amount: "–", Share: "–", Orders: "–", Rate: "–",
 		})
 	}
@@ -128,41 +128,42 @@ func (r *reportView) table(v *visit, found *types.Statistics) *reportTable {
 // groupFilters are the parameters by which Records selects a group.
 var groupFilters = map[string]string{"reason": "reason", "agent": "requester", "item": "item", "customer": "label", "rule": "rule", "merchant": "merchant"}
 
-func (r *reportView) groupName(v *visit, g types.StatisticsGroup) string {
+func (r *reportView) groupName(v *Visit, g types.StatisticsGroup) string {
 	switch without := "report.without." + r.By; {
 	case g.Others > 0:
-		return v.say("report.others", "n", g.Others)
-	case g.Group == "" && hasText(without):
-		return v.say(without)
+		return v.Say("report.others", "n", g.Others)
+	case g.Group == "" && HasText(without):
+		return v.Say(without)
 	case g.Group == "":
 		return "–"
 	case r.By == "reason":
-		return reasonName(v, g.Group)
+		return ReasonName(v, g.Group)
 	case r.By == "agent":
 		return requesters(v, []types.StatisticsGroup{g})(g.Group)
 	case r.By == "rule":
-		return ruleName(v, g.Group)
+		return RuleName(v, g.Group)
 	}
 	return g.Group
 }
 
 // customerName returns a customer's masked account, or else their label, which is all that statistics have.
-func (r *reportView) customerName(v *visit, label string) string {
-	filter := client.PayoutFilter{CustomerLabel: label, Currency: r.Currency, On: client.Days{From: r.Period.From(), Before: r.Period.end.Format(time.DateOnly)}}
-	found, err := covered(v).PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
-	if err != nil || len(found.Payouts) == 0 || isErased(found.Payouts[0].Customer) {
+func (r *reportView) customerName(v *Visit, label string) string {
+	filter := client.PayoutFilter{CustomerLabel: label, Currency: r.Currency, On: client.Days{From: r.Period.From(), Before: r.Period.End.Format(time.DateOnly)}}
+	found, err := Covered(v).PayoutsPage(v.Context(), filter, client.Page{Limit: 1})
+	if err != nil || len(found.Payouts) == 0 || IsErased(found.Payouts[0].Customer) {
 		return label
 	}
 	return found.Payouts[0].Customer
 }
 
-func ruleName(v *visit, code string) string {
-	return capital(v.lang, explain.Title(v.lang, domain.Rule(code)))
+// RuleName is the title of a rule.
+func RuleName(v *Visit, code string) string {
+	return Capital(v.Lang, explain.Title(v.Lang, domain.Rule(code)))
 }
 
 // downloadRow is a row of the report's CSV file.
 type downloadRow struct {
-	reportSum
+	ReportSum
 	name       string
 	hasSales   bool
 	article    types.ArticleRate
@@ -176,13 +177,13 @@ func (r *reportView) downloadFields() (fields export.Fields[downloadRow]) {
 	currency := domain.Currency(r.Currency)
 	add("report.by."+r.By, export.Text, func(d *downloadRow) export.Cell { return export.Cell{Text: d.name} })
 	add("column.currency", export.Text, func(*downloadRow) export.Cell { return export.Cell{Text: r.Currency} })
-	add("report.net", export.Amount, func(d *downloadRow) export.Cell { return export.Cell{Int: d.net, Currency: currency} })
-	add("report.payouts", export.Integer, func(d *downloadRow) export.Cell { return export.Cell{Int: d.payouts} })
-	add("report.outcome.refused", export.Integer, func(d *downloadRow) export.Cell { return export.Cell{Int: d.refused} })
-	add("report.requested", export.Amount, func(d *downloadRow) export.Cell { return export.Cell{Int: d.refusedAmount, Currency: currency} })
+	add("report.net", export.Amount, func(d *downloadRow) export.Cell { return export.Cell{Int: d.Net, Currency: currency} })
+	add("report.payouts", export.Integer, func(d *downloadRow) export.Cell { return export.Cell{Int: d.Payouts} })
+	add("report.outcome.refused", export.Integer, func(d *downloadRow) export.Cell { return export.Cell{Int: d.Refused} })
+	add("report.requested", export.Amount, func(d *downloadRow) export.Cell { return export.Cell{Int: d.RefusedAmount, Currency: currency} })
 	if byTime(r.By) {
 		add("report.sales.amount", export.Amount, func(d *downloadRow) export.Cell {
-			return export.Cell{Int: d.sales, Currency: currency, None: !d.hasSales}
+			return export.Cell{Int: d.Sales, Currency: currency, None: !d.hasSales}
 		})
 	}
 	if r.By == report.ByItem {
@@ -195,7 +196,7 @@ func (r *reportView) downloadFields() (fields export.Fields[downloadRow]) {
 }
 
 // download sends the table as CSV. It names customers only by label.
-func (r *reportView) download(v *visit) (any, error) {
+func (r *reportView) download(v *Visit) (any, error) {
 	found, err := r.statistics(v, r.Period, r.By, 0)
 	if err != nil {
 		return nil, err
@@ -203,11 +204,11 @@ func (r *reportView) download(v *visit) (any, error) {
 	fields := r.downloadFields()
 	var headers []string
 	for _, f := range fields {
-		headers = append(headers, capital(v.lang, v.say(f.Name)))
+		headers = append(headers, Capital(v.Lang, v.Say(f.Name)))
 	}
 	var rows []downloadRow
 	for _, g := range r.sorted(found.Groups) {
-		row := downloadRow{reportSum: sumGroup(g), name: r.groupName(v, g), hasSales: g.Sales != nil}
+		row := downloadRow{ReportSum: sumGroup(g), name: r.groupName(v, g), hasSales: g.Sales != nil}
 		if g.Article != nil {
 			row.article = *g.Article
 		}
@@ -215,7 +216,7 @@ func (r *reportView) download(v *visit) (any, error) {
 	}
 	for _, c := range countRows(v, found.Groups) {
 		row := downloadRow{name: c.name, onlyCounts: true}
-		row.payouts, row.refused = c.payouts, c.refused
+		row.Payouts, row.Refused = c.payouts, c.refused
 		rows = append(rows, row)
 	}
 	var file bytes.Buffer
@@ -228,6 +229,6 @@ func (r *reportView) download(v *visit) (any, error) {
 	if err = cmp.Or(err, out.End()); err != nil {
 		return nil, err
 	}
-	name := fmt.Sprintf("%s-by-%s-%s-%s.csv", cmp.Or(v.merchant.ID(), r.Currency), r.By, r.Period.From(), r.Period.To())
-	return sendFile(v, strings.ReplaceAll(name, "/", "-"), "text/csv; charset=utf-8", file.Bytes())
+	name := fmt.Sprintf("%s-by-%s-%s-%s.csv", cmp.Or(v.Merchant.ID(), r.Currency), r.By, r.Period.From(), r.Period.To())
+	return SendFile(v, strings.ReplaceAll(name, "/", "-"), "text/csv; charset=utf-8", file.Bytes())
 }

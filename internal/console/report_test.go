@@ -12,32 +12,32 @@ import (
 	"github.com/amends-ledger/amends/internal/network/inprocess"
 )
 
-// monthOf is the month of an instant in the merchant's zone.
-func monthOf(at time.Time) string { return at.In(time.FixedZone("", 8*3600)).Format("2006-01") }
+// MonthOf is the month of an instant in the merchant's zone.
+func MonthOf(at time.Time) string { return at.In(time.FixedZone("", 8*3600)).Format("2006-01") }
 
 // The report of this month has what was paid in it, the balances fit, and its pictures say
 // in words what they show.
 func TestReport(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.pay("o1", "12.30")
-	s.refuse("o2")
-	b := s.as(apitest.Owner)
-	page, month := b.get("/console/report"), monthOf(clocktest.Now())
-	for _, want := range []string{month, "¥1,000.00", "¥12.30", "¥987.70", "¥999.00", ">1.37%<", ">50.0%<", fragment("report.days.desc"), `name="month" value="` + month} {
-		if !strings.Contains(page.html, want) {
+	s := NewSite(t)
+	s.Pay("o1", "12.30")
+	s.Refuse("o2")
+	b := s.BrowserAs(apitest.Owner)
+	page, month := b.Get("/console/report"), MonthOf(clocktest.Now())
+	for _, want := range []string{month, "¥1,000.00", "¥12.30", "¥987.70", "¥999.00", ">1.37%<", ">50.0%<", Fragment("report.days.desc"), `name="month" value="` + month} {
+		if !strings.Contains(page.HTML, want) {
 			t.Errorf("the report lacks %s", want)
 		}
 	}
-	if strings.Contains(page.html, english("report.fees")) {
+	if strings.Contains(page.HTML, English("report.fees")) {
 		t.Error("the summary has a row of zeros")
 	}
-	before := b.get("/console/report?month=2001-02")
-	if !strings.Contains(before.html, english("report.empty")) || !strings.Contains(before.html, "month=2001-01") || !strings.Contains(before.html, "month=2001-03") {
-		t.Errorf("a month without payouts: %s", before.html)
+	before := b.Get("/console/report?month=2001-02")
+	if !strings.Contains(before.HTML, English("report.empty")) || !strings.Contains(before.HTML, "month=2001-01") || !strings.Contains(before.HTML, "month=2001-03") {
+		t.Errorf("a month without payouts: %s", before.HTML)
 	}
-	if wrong := b.get("/console/report?month=May"); wrong.status != 422 || !strings.Contains(wrong.html, "“May”") {
-		t.Errorf("no month: %d", wrong.status)
+	if wrong := b.Get("/console/report?month=May"); wrong.Status != 422 || !strings.Contains(wrong.HTML, "“May”") {
+		t.Errorf("no month: %d", wrong.Status)
 	}
 }
 
@@ -53,9 +53,9 @@ func TestRoundUp(t *testing.T) {
 // The owner is one requester, whether a command names their ID or, as the CLI does, only their role.
 func TestStatisticsHaveOneOwner(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	ctx := t.Context()
-	s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "other", OrderNo: "o1"})
+	s.Ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "other", OrderNo: "o1"})
 	local, err := client.New("http://localhost", client.Options{Tokens: apitest.Platform, Transport: &inprocess.Transport{Handler: s.Servers[0].Owned()}})
 	if err != nil {
 		t.Fatal(err)
@@ -87,11 +87,11 @@ func TestStatisticsHaveOneOwner(t *testing.T) {
 
 func TestReportOffersNoBooksToAgents(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	agent, owner := s.as(apitest.Agent).get(Root+"/report"), s.as(apitest.Owner).get(Root+"/report")
-	agent.has(t, `value="payouts"`)
+	s := NewSite(t)
+	agent, owner := s.BrowserAs(apitest.Agent).Get(Root+"/report"), s.BrowserAs(apitest.Owner).Get(Root+"/report")
+	agent.Has(t, `value="payouts"`)
 	for _, button := range []string{`value="journal"`, `value="trial-balance"`} {
-		if owner.has(t, button); strings.Contains(agent.html, button) {
+		if owner.Has(t, button); strings.Contains(agent.HTML, button) {
 			t.Errorf("an agent is offered %s", button)
 		}
 	}

@@ -11,55 +11,55 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-const rolesPath = "/roles"
+const RolesPath = "/roles"
 
 // joinRoles lets an administrator who also owns shops work without switching roles. At one of their
 // shops they are the owner, except on a page or for an operation that needs the administrator.
-func (v *visit) joinRoles() error {
-	roles := v.caller.Roles
-	admin := slices.IndexFunc(roles, administers)
+func (v *Visit) joinRoles() error {
+	roles := v.Caller.Roles
+	admin := slices.IndexFunc(roles, Administers)
 	owned := slices.DeleteFunc(slices.Clone(roles), func(m types.Membership) bool { return m.Role != string(domain.RoleOwner) })
-	if admin < 0 || len(owned) == 0 || !administers(v.role()) && !slices.Contains(owned, v.role()) {
+	if admin < 0 || len(owned) == 0 || !Administers(v.Role()) && !slices.Contains(owned, v.Role()) {
 		return nil
 	}
-	session := roleAccess{tokenOf(v.Request), v.api, v.caller}
-	second, err := v.inRole(session, roles[admin])
+	session := RoleAccess{TokenOf(v.Request), v.API, v.Caller}
+	second, err := v.InRole(session, roles[admin])
 	if err != nil {
 		return err
 	}
-	v.ownShop, v.caller = cmp.Or(v.caller.Merchant, owned[0].Merchant), second.caller
-	if v.api, v.horizon = v.c.clientFor(v.Request, second.token); v.shops == nil {
-		v.shops = v.firstShops(v.api)
+	v.OwnShop, v.Caller = cmp.Or(v.Caller.Merchant, owned[0].Merchant), second.Caller
+	if v.API, v.Horizon = v.Console.ClientFor(v.Request, second.token); v.Shops == nil {
+		v.Shops = v.firstShops(v.API)
 	}
-	id := v.ownShop
-	if len(v.shops) > 1 || v.shopsUnknown {
+	id := v.OwnShop
+	if len(v.Shops) > 1 || v.shopsUnknown {
 		if id, err = v.merchantOfPayout(); err != nil {
 			return err
 		}
 		id = cmp.Or(id, v.PathValue("id"), v.chosenMerchant())
-		wantsAll := v.URL.Query().Has("merchant") || v.coversCurrency()
-		staysAtShop := session.caller.Merchant != "" && !wantsAll
-		needsShop := !v.open(v.page) || v.page.anyOwnShop || staysAtShop
+		wantsAll := v.URL.Query().Has("merchant") || v.CoversCurrency()
+		staysAtShop := session.Caller.Merchant != "" && !wantsAll
+		needsShop := !v.Open(v.Page) || v.Page.anyOwnShop || staysAtShop
 		if id == "" && needsShop {
-			id = v.ownShop
+			id = v.OwnShop
 		}
 	}
 	i := slices.IndexFunc(owned, func(m types.Membership) bool { return m.Merchant == id })
 	if i < 0 {
 		return nil
 	}
-	first, err := v.inRole(session, owned[i])
+	first, err := v.InRole(session, owned[i])
 	if err != nil {
 		return err
 	}
-	v.owner, v.administrator, v.caller = first.api, second.api, first.caller
-	if !v.open(v.page) || v.page.name == "case" { // only the platform can decide every dispute
+	v.Owner, v.Administrator, v.Caller = first.API, second.API, first.Caller
+	if !v.Open(v.Page) || v.Page.Name == "case" { // only the platform can decide every dispute
 		first, second = second, first
 	}
-	v.caller = first.caller
-	v.caller.Operations = slices.Concat(first.caller.Operations, second.caller.Operations)
-	v.api, v.horizon = v.c.clientWith(v.Request, first.token, func(operation string) string {
-		if slices.Contains(first.caller.Operations, operation) {
+	v.Caller = first.Caller
+	v.Caller.Operations = slices.Concat(first.Caller.Operations, second.Caller.Operations)
+	v.API, v.Horizon = v.Console.clientWith(v.Request, first.token, func(operation string) string {
+		if slices.Contains(first.Caller.Operations, operation) {
 			return first.token
 		}
 		return second.token
@@ -67,53 +67,55 @@ func (v *visit) joinRoles() error {
 	return nil
 }
 
-func administers(m types.Membership) bool {
+// Administers reports whether a role is the administrator's.
+func Administers(m types.Membership) bool {
 	return m.Role == string(domain.RolePlatform) && m.Merchant == ""
 }
 
-// inRole is a session in one of its roles.
-func (v *visit) inRole(session roleAccess, m types.Membership) (other roleAccess, err error) {
-	if session.caller.Role == m.Role && session.caller.Merchant == m.Merchant {
+// InRole is a session in one of its roles.
+func (v *Visit) InRole(session RoleAccess, m types.Membership) (other RoleAccess, err error) {
+	if session.Caller.Role == m.Role && session.Caller.Merchant == m.Merchant {
 		return session, nil
 	}
-	switched, err := session.api.SwitchRole(v.Context(), types.RoleSwitch(m))
+	switched, err := session.API.SwitchRole(v.Context(), types.RoleSwitch(m))
 	if err != nil {
 		return other, err
 	}
 	other.token = switched.Token
-	other.api, _ = v.c.clientFor(v.Request, other.token)
-	other.caller, err = other.api.Caller(v.Context())
+	other.API, _ = v.Console.ClientFor(v.Request, other.token)
+	other.Caller, err = other.API.Caller(v.Context())
 	return other, err
 }
 
-// roleAccess is the API in one of a session's roles.
-type roleAccess struct {
+// RoleAccess is the API in one of a session's roles.
+type RoleAccess struct {
 	token  string
-	api    *client.Client
-	caller types.Caller
+	API    *client.Client
+	Caller types.Caller
 }
 
-func (v *visit) role() types.Membership {
-	return types.Membership{Role: v.caller.Role, Merchant: v.caller.Merchant, Account: v.caller.Subject}
+// Role is the one in which the person acts.
+func (v *Visit) Role() types.Membership {
+	return types.Membership{Role: v.Caller.Role, Merchant: v.Caller.Merchant, Account: v.Caller.Subject}
 }
 
-// hasOtherRoles reports whether switching gives the person anything that they lack now.
-func (v *visit) hasOtherRoles() bool {
-	if v.ownShop != "" {
-		return slices.ContainsFunc(v.caller.Roles, func(m types.Membership) bool { return !administers(m) && m.Role != string(domain.RoleOwner) })
+// HasOtherRoles reports whether switching gives the person anything that they lack now.
+func (v *Visit) HasOtherRoles() bool {
+	if v.OwnShop != "" {
+		return slices.ContainsFunc(v.Caller.Roles, func(m types.Membership) bool { return !Administers(m) && m.Role != string(domain.RoleOwner) })
 	}
-	return len(v.caller.Roles) > 1
+	return len(v.Caller.Roles) > 1
 }
 
 // rolesHandler lets somebody with several roles choose one: after logging in, and at any time.
-var rolesHandler = handler{
-	of: &rolesPage, actions: []string{"switch"},
-	get: showRoles,
-	post: func(v *visit) (any, error) {
-		if err := useRole(v, roleIn(v.PostFormValue("as"))); err != nil {
+var rolesHandler = Handler{
+	Of: &RolesPage, Actions: []string{"switch"},
+	Get: showRoles,
+	Post: func(v *Visit) (any, error) {
+		if err := UseRole(v, RoleIn(v.PostFormValue("as"))); err != nil {
 			return roleChoices(v), err
 		}
-		return redirect(inside(v.PostFormValue("to"))), nil
+		return Redirect(Inside(v.PostFormValue("to"))), nil
 	},
 }
 
@@ -129,38 +131,39 @@ type roleChoice struct {
 	Shop    string // the merchant's name
 }
 
-func showRoles(v *visit) (any, error) {
+func showRoles(v *Visit) (any, error) {
 	view := roleChoices(v)
-	if v.ownShop != "" && !v.hasOtherRoles() {
-		return redirect(view.To), nil
+	if v.OwnShop != "" && !v.HasOtherRoles() {
+		return Redirect(view.To), nil
 	}
 	return view, nil
 }
 
-func roleChoices(v *visit) *rolesView {
-	view := &rolesView{To: inside(v.FormValue("to"))}
-	for _, m := range v.caller.Roles {
-		view.Roles = append(view.Roles, roleChoice{m, roleValue(m), m == v.role(), workplaceName(v, m.Merchant)})
+func roleChoices(v *Visit) *rolesView {
+	view := &rolesView{To: Inside(v.FormValue("to"))}
+	for _, m := range v.Caller.Roles {
+		view.Roles = append(view.Roles, roleChoice{m, RoleValue(m), m == v.Role(), workplaceName(v, m.Merchant)})
 	}
 	return view
 }
 
 // workplaceName also knows the shops that the person can read only in another role.
-func workplaceName(v *visit, id string) string {
-	for _, shop := range v.otherShops() {
-		if shop.merchant.ID() == id {
-			return shop.shopName()
+func workplaceName(v *Visit, id string) string {
+	for _, shop := range v.OtherShops() {
+		if shop.Merchant.ID() == id {
+			return shop.ShopName()
 		}
 	}
-	return merchantName(v, id)
+	return MerchantName(v, id)
 }
 
-func roleValue(m types.Membership) string {
-	return escape(m.Role) + "/" + escape(m.Merchant) + "/" + escape(m.Account)
+// RoleValue writes a role for a form.
+func RoleValue(m types.Membership) string {
+	return Escape(m.Role) + "/" + Escape(m.Merchant) + "/" + Escape(m.Account)
 }
 
-// roleIn reads what roleValue writes. Merchant and account may be left out.
-func roleIn(value string) types.Membership {
+// RoleIn reads what roleValue writes. Merchant and account may be left out.
+func RoleIn(value string) types.Membership {
 	var parts [3]string
 	for i, part := range strings.SplitN(value, "/", len(parts)) {
 		parts[i], _ = url.PathUnescape(part) // a malformed part names no role
@@ -168,25 +171,25 @@ func roleIn(value string) types.Membership {
 	return types.Membership{Role: parts[0], Merchant: parts[1], Account: parts[2]}
 }
 
-// useRole makes the browser's next requests use another role of its session.
-func useRole(v *visit, m types.Membership) error {
-	session, err := v.api.SwitchRole(v.Context(), types.RoleSwitch(m))
+// UseRole makes the browser's next requests use another role of its session.
+func UseRole(v *Visit, m types.Membership) error {
+	session, err := v.API.SwitchRole(v.Context(), types.RoleSwitch(m))
 	if err == nil {
-		v.c.keepToken(v.w, v.Request, session.Token, &session.ExpiresAt)
+		v.Console.KeepToken(v.Writer, v.Request, session.Token, &session.ExpiresAt)
 	}
 	return err
 }
 
 // asOwner makes the administrator the owner of a merchant too, and returns the API as that owner.
 // The browser keeps its role.
-func asOwner(v *visit, merchant string) (client.Merchant, error) {
-	if _, err := v.api.Merchant(merchant).AssumeOwnership(v.Context()); err != nil {
+func asOwner(v *Visit, merchant string) (client.Merchant, error) {
+	if _, err := v.API.Merchant(merchant).AssumeOwnership(v.Context()); err != nil {
 		return client.Merchant{}, err
 	}
-	session, err := v.api.SwitchRole(v.Context(), types.RoleSwitch{Role: string(domain.RoleOwner), Merchant: merchant})
+	session, err := v.API.SwitchRole(v.Context(), types.RoleSwitch{Role: string(domain.RoleOwner), Merchant: merchant})
 	if err != nil {
 		return client.Merchant{}, err
 	}
-	api, _ := v.c.clientFor(v.Request, session.Token)
+	api, _ := v.Console.ClientFor(v.Request, session.Token)
 	return api.Merchant(merchant), nil
 }

@@ -16,7 +16,7 @@ type room struct {
 	Freely   *types.Money // more needs an approval; nil: nothing does
 	From     *types.Money // the figures do not hold for less; nil: they do
 	Limits   []limitLeft
-	Obstacle *problemBox // why no amount is possible
+	Obstacle *ProblemBox // why no amount is possible
 	usedUp   bool        // see limitsResend
 
 	// OnlyWallet is set if a top-up would remove the obstacle. The form then stays, because only a refusal
@@ -51,7 +51,7 @@ type limitLeft struct {
 // roomFor reads the limits for the form's order. earlier is the disputed payout to follow up, and replaced
 // the payout to replace, if any. The form's reason changes the figures, but never hides the form: it
 // can be changed there.
-func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, because domain.Because) (*room, error) {
+func (p *payView) roomFor(v *Visit, earlier string, replaced *types.Payout, because domain.Because) (*room, error) {
 	var options []client.Option
 	if replaced != nil {
 		options = append(options, client.Replacing(replaced.PayoutNo), client.Because(string(because)))
@@ -75,15 +75,15 @@ func (p *payView) roomFor(v *visit, earlier string, replaced *types.Payout, beca
 }
 
 func (p *payView) offersReason() bool {
-	return slices.ContainsFunc(p.Reasons, func(o reasonOption) bool { return o.Code == p.Reason })
+	return slices.ContainsFunc(p.Reasons, func(o ReasonOption) bool { return o.Code == p.Reason })
 }
 
 // claimReview returns the limit for typed accounts if it may stop an agent's payout later, and nil otherwise.
 // Whoever has seen a claim link could enter the account, so the claim counts as typed by them.
-func claimReview(v *visit, order *types.Order, r *room) *types.Money {
-	policy := v.deciding
+func claimReview(v *Visit, order *types.Order, r *room) *types.Money {
+	policy := v.Deciding
 	byLink := policy.PayeeSource == domain.PayeeSourceClaim && policy.ClaimLinksToStaff && order.Payee == ""
-	controlled := v.caller.Role == string(domain.RoleAgent) && policy.PayeeNotOnOrder == domain.PayeeRequireApproval
+	controlled := v.Caller.Role == string(domain.RoleAgent) && policy.PayeeNotOnOrder == domain.PayeeRequireApproval
 	if !byLink || !controlled || r.Most == nil {
 		return nil
 	}
@@ -91,10 +91,10 @@ func claimReview(v *visit, order *types.Order, r *room) *types.Money {
 	if policy.PayeeReviewMax != nil {
 		limit = policy.PayeeReviewMax.Minor
 	}
-	if limit >= minorOf(types.Sum(*r.Most)) {
+	if limit >= MinorOf(types.Sum(*r.Most)) {
 		return nil
 	}
-	return new(minor(limit, domain.Currency(r.Most.Currency)))
+	return new(Minor(limit, domain.Currency(r.Most.Currency)))
 }
 
 // setRange shows the figures of a dry run. found may be nil.
@@ -113,61 +113,61 @@ func (r *room) Help(lang explain.Lang) string {
 	if r.Most == nil {
 		return ""
 	}
-	most, _ := showMoney(r.Most) // the API wrote these amounts
-	text := say(lang, "pay.room.most", "most", most)
-	if r.Freely != nil && isZero(*r.Freely) {
-		text = say(lang, "pay.room.approval.only", "most", most)
+	most, _ := ShowMoney(r.Most) // the API wrote these amounts
+	text := Say(lang, "pay.room.most", "most", most)
+	if r.Freely != nil && IsZero(*r.Freely) {
+		text = Say(lang, "pay.room.approval.only", "most", most)
 	} else if r.Freely != nil {
-		free, _ := showMoney(r.Freely)
-		text = say(lang, "pay.room.approval", "free", free, "most", most)
+		free, _ := ShowMoney(r.Freely)
+		text = Say(lang, "pay.room.approval", "free", free, "most", most)
 	}
 	if r.ClaimReview != nil {
-		limit, _ := showMoney(r.ClaimReview)
-		text = say(lang, "pay.room.claim", "limits", text, "limit", limit)
+		limit, _ := ShowMoney(r.ClaimReview)
+		text = Say(lang, "pay.room.claim", "limits", text, "limit", limit)
 	}
 	if r.From == nil {
 		return text
 	}
-	from, _ := showMoney(r.From)
-	return say(lang, "pay.room.from", "limits", text, "from", from)
+	from, _ := ShowMoney(r.From)
+	return Say(lang, "pay.room.from", "limits", text, "from", from)
 }
 
-func roomWithin(v *visit, limits *types.PayoutLimits) *room {
-	currency := domain.Currency(v.about.Profile.Currency)
+func roomWithin(v *Visit, limits *types.PayoutLimits) *room {
+	currency := domain.Currency(v.About.Profile.Currency)
 	r := &room{Marked: limits.CustomerMarked, Least: limits.Minimum, NeedsCustomer: limits.NeedsCustomer, NeedsPayee: limits.NeedsPayee}
 	r.PayeeAbsent, r.PayeeDoubtful, r.NoRail = limits.PayeeAbsent, limits.PayeeDoubtful, limits.NoRail
 	r.hasUnsettled, r.hasEarlier = limits.Unsettled != nil, len(limits.EarlierPayouts) > 0
 	if r.NoRail && len(limits.Obstacles) == 0 {
-		r.Obstacle = &problemBox{Title: v.say("pay.impossible"), Rules: []ruleBox{{What: v.say("pay.no_rail")}}}
+		r.Obstacle = &ProblemBox{Title: v.Say("pay.impossible"), Rules: []RuleBox{{What: v.Say("pay.no_rail")}}}
 		return r
 	}
 	if len(limits.Obstacles) > 0 {
-		r.Obstacle = &problemBox{Title: v.say("pay.impossible")}
+		r.Obstacle = &ProblemBox{Title: v.Say("pay.impossible")}
 		obstacles := limits.Obstacles
-		r.OnlyWallet = !r.NoRail && onlyNeedsTopUp(obstacles)
+		r.OnlyWallet = !r.NoRail && OnlyNeedsTopUp(obstacles)
 		if i := slices.IndexFunc(obstacles, isOrderMissing); i >= 0 { // the others may only follow from that
 			obstacles = obstacles[i : i+1]
 		}
 		for _, f := range obstacles {
 			r.usedUp = r.usedUp || limitsResend(f)
-			box := v.rule(&f)
-			if limit, used, isAmount := figures(&f, currency); isAmount && f.Asked != "" {
-				box = v.exhausted(&f, minor(max(limit-used, 0), currency))
+			box := v.Rule(&f)
+			if limit, used, isAmount := Figures(&f, currency); isAmount && f.Asked != "" {
+				box = v.Exhausted(&f, Minor(max(limit-used, 0), currency))
 			}
 			r.Obstacle.Rules = append(r.Obstacle.Rules, box)
 		}
 		return r
 	}
 	for _, l := range limits.Amounts {
-		name := v.limitName(&types.Failure{Rule: l.Rule, Name: l.Name})
+		name := v.LimitName(&types.Failure{Rule: l.Rule, Name: l.Name})
 		r.Limits = append(r.Limits, limitLeft{Name: name, Left: l.Left, Of: l.Limit, Used: l.Left != l.Limit, Approvable: l.Approvable})
 	}
 	r.setRange(limits.Range)
 	return r
 }
 
-// onlyNeedsTopUp reports whether the wallet is empty or overdrawn, and nothing else is in the way.
-func onlyNeedsTopUp(obstacles []types.Failure) bool {
+// OnlyNeedsTopUp reports whether the wallet is empty or overdrawn, and nothing else is in the way.
+func OnlyNeedsTopUp(obstacles []types.Failure) bool {
 	isBalance := func(f types.Failure) bool { return f.Rule == string(domain.RuleInsufficientBalance) }
 	isOther := func(f types.Failure) bool {
 		isOverdraft := f.Rule == string(domain.RuleArrearsOutstanding) && f.Name == "wallet"
@@ -176,31 +176,31 @@ func onlyNeedsTopUp(obstacles []types.Failure) bool {
 	return slices.ContainsFunc(obstacles, isBalance) && !slices.ContainsFunc(obstacles, isOther)
 }
 
-// exhausted describes a limit that leaves too little for any payout. The API's description
+// Exhausted describes a limit that leaves too little for any payout. The API's description
 // would quote an amount that nobody entered.
-func (v *visit) exhausted(f *types.Failure, left types.Money) ruleBox {
-	box := ruleBox{What: v.say("pay.exhausted", "limit", v.limitName(f), "left", v.shown(minorOf(types.Sum(left))))}
-	switch resets := v.at(f.ResetsAt); {
+func (v *Visit) Exhausted(f *types.Failure, left types.Money) RuleBox {
+	box := RuleBox{What: v.Say("pay.exhausted", "limit", v.LimitName(f), "left", v.Shown(MinorOf(types.Sum(left))))}
+	switch resets := v.At(f.ResetsAt); {
 	case f.Rule == string(domain.RuleInsufficientBalance):
-		box.Try = []step{{Text: v.say("pay.exhausted.wallet")}}
+		box.Try = []Step{{Text: v.Say("pay.exhausted.wallet")}}
 	case resets != nil:
-		box.Try = []step{{Text: v.say("pay.exhausted.until", "time", resets.Text)}}
+		box.Try = []Step{{Text: v.Say("pay.exhausted.until", "time", resets.Text)}}
 	case f.Rule == string(domain.RuleOrderAmountExceeded):
-		box.Try = []step{{Text: v.say("pay.exhausted.order")}}
+		box.Try = []Step{{Text: v.Say("pay.exhausted.order")}}
 	}
 	return box
 }
 
 // lower is the smaller amount; a nil limit is unlimited.
 func lower(limit *types.Money, m types.Money, currency domain.Currency) *types.Money {
-	if limit == nil || lessThan(m, *limit, currency) {
+	if limit == nil || LessThan(m, *limit, currency) {
 		return &m
 	}
 	return limit
 }
 
-// figures are the limit of a rule and what is used of it, where it limits amounts.
-func figures(f *types.Failure, currency domain.Currency) (limit, used int64, ok bool) {
+// Figures are the limit of a rule and what is used of it, where it limits amounts.
+func Figures(f *types.Failure, currency domain.Currency) (limit, used int64, ok bool) {
 	if f.Unit != string(currency) || f.Limit == "" {
 		return 0, 0, false
 	}
@@ -218,20 +218,22 @@ func figures(f *types.Failure, currency domain.Currency) (limit, used int64, ok 
 	return l.Minor, used, true
 }
 
-func minor(n int64, currency domain.Currency) types.Money {
+// Minor converts minor units.
+func Minor(n int64, currency domain.Currency) types.Money {
 	return types.Money{Amount: domain.Money{Minor: n, Currency: currency}.Amount(), Currency: string(currency)}
 }
 
-func lessThan(a, b types.Money, currency domain.Currency) bool {
+// LessThan compares two amounts that the API has written.
+func LessThan(a, b types.Money, currency domain.Currency) bool {
 	x, _ := domain.ParseMoney(a.Amount, currency) // both were written by it
 	y, _ := domain.ParseMoney(b.Amount, currency)
 	return x.Minor < y.Minor
 }
 
-// limitName is what people call a limit.
-func (v *visit) limitName(f *types.Failure) string {
-	if name := "limit." + f.Name; hasText(name) {
-		return v.say(name)
+// LimitName is what people call a limit.
+func (v *Visit) LimitName(f *types.Failure) string {
+	if name := "limit." + f.Name; HasText(name) {
+		return v.Say(name)
 	}
-	return explain.Title(v.lang, domain.Rule(f.Rule))
+	return explain.Title(v.Lang, domain.Rule(f.Rule))
 }

@@ -16,36 +16,36 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// shanghai is the offset of the test shop's zone from UTC.
-const shanghai = 8 * time.Hour
+// Shanghai is the offset of the test shop's zone from UTC.
+const Shanghai = 8 * time.Hour
 
-// publish replaces the merchant's policy by the default one with a change.
-func (s *site) publish(change func(*domain.Policy)) {
-	s.t.Helper()
+// Publish replaces the merchant's policy by the default one with a change.
+func (s *Site) Publish(change func(*domain.Policy)) {
+	s.T.Helper()
 	p := testpolicy.Plain("CNY")
 	change(&p)
-	if _, err := s.As(apitest.Platform).PublishPolicy(s.t.Context(), "standard", testpolicy.JSON(p)); err != nil {
-		s.t.Fatal(err)
+	if _, err := s.As(apitest.Platform).PublishPolicy(s.T.Context(), "standard", testpolicy.JSON(p)); err != nil {
+		s.T.Fatal(err)
 	}
 }
 
 // roomOf is what the page for an order shows the agent.
-func roomOf(s *site, order string) *room {
-	s.t.Helper()
+func roomOf(s *Site, order string) *room {
+	s.T.Helper()
 	return payViewOf(s, url.Values{"order": {order}}).Room
 }
 
-func payViewOf(s *site, query url.Values) *payView {
-	s.t.Helper()
-	r := httptest.NewRequestWithContext(s.t.Context(), http.MethodGet, Root+"/pay?"+query.Encode(), nil)
-	v := &visit{Request: r, c: s.consoles[0], w: httptest.NewRecorder(), page: &payPage, lang: explain.English}
-	v.api, v.horizon = v.c.clientFor(r, string(apitest.Agent))
-	if err := v.meet(); err != nil {
-		s.t.Fatal(err)
+func payViewOf(s *Site, query url.Values) *payView {
+	s.T.Helper()
+	r := httptest.NewRequestWithContext(s.T.Context(), http.MethodGet, Root+"/pay?"+query.Encode(), nil)
+	v := &Visit{Request: r, Console: s.Consoles[0], Writer: httptest.NewRecorder(), Page: &PayPage, Lang: explain.English}
+	v.API, v.Horizon = v.Console.ClientFor(r, string(apitest.Agent))
+	if err := v.Meet(); err != nil {
+		s.T.Fatal(err)
 	}
 	view := newPayView(v)
 	if err := view.prepare(v); err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	return view
 }
@@ -53,7 +53,7 @@ func payViewOf(s *site, query url.Values) *payView {
 // Each limit on the page is a boundary of the decision: one fen more changes the outcome.
 func TestLimitsShownAreDecided(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	ctx := t.Context()
 	debit := func(amount string) func() {
 		return func() {
@@ -63,7 +63,7 @@ func TestLimitsShownAreDecided(t *testing.T) {
 		}
 	}
 	decide := func(fen int64) string {
-		answer, err := s.As(apitest.Agent).Merchant("m1").CheckPayout(ctx, types.PayoutRequest{Money: minor(fen, "CNY"), Reason: "other", OrderNo: "o1"})
+		answer, err := s.As(apitest.Agent).Merchant("m1").CheckPayout(ctx, types.PayoutRequest{Money: Minor(fen, "CNY"), Reason: "other", OrderNo: "o1"})
 		if client.IsRefusal(err) {
 			return "REFUSED"
 		}
@@ -79,10 +79,10 @@ func TestLimitsShownAreDecided(t *testing.T) {
 	}{
 		{"new order", func() {}, 90_00, 300_00},
 		{"the owner's earlier payout with the form's first reason", func() {
-			s.ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("12.30"), Reason: "price_difference", OrderNo: "o1"})
+			s.Ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("12.30"), Reason: "price_difference", OrderNo: "o1"})
 		}, 77_70, 287_70},
 		{"policy that is not adopted yet", func() {
-			s.publish(func(p *domain.Policy) {
+			s.Publish(func(p *domain.Policy) {
 				p.ApprovalRules, p.AmountMax = nil, &domain.Money{Minor: 100_00, Currency: "CNY"}
 			})
 		}, 77_70, 100_00},
@@ -96,7 +96,7 @@ func TestLimitsShownAreDecided(t *testing.T) {
 			if m == nil {
 				return -1
 			}
-			return minorOf(types.Sum(*m))
+			return MinorOf(types.Sum(*m))
 		}
 		if fen(r.Freely) != c.freely || fen(r.Most) != c.most || (r.Obstacle != nil) != (c.most < 0) {
 			t.Errorf("%s: shows %d without approval and %d with, want %d and %d; obstacle %+v", c.name, fen(r.Freely), fen(r.Most), c.freely, c.most, r.Obstacle)
@@ -115,16 +115,16 @@ func TestLimitsShownAreDecided(t *testing.T) {
 			}
 		}
 	}
-	if page := s.as(apitest.Agent).get("/console/pay?order=o1"); strings.Contains(page.html, "999,999") || !strings.Contains(page.html, `id="empty-wallet"`) {
-		t.Errorf("with an empty wallet: %s", page.html)
+	if page := s.BrowserAs(apitest.Agent).Get("/console/pay?order=o1"); strings.Contains(page.HTML, "999,999") || !strings.Contains(page.HTML, `id="empty-wallet"`) {
+		t.Errorf("with an empty wallet: %s", page.HTML)
 	}
 }
 
 // An agent can correct her waiting payout with the money that it holds.
 func TestCorrectionIsOfferedWithAnEmptyWallet(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("12.30"), Reason: "price_difference", OrderNo: "o1"})
+	s := NewSite(t)
+	s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("12.30"), Reason: "price_difference", OrderNo: "o1"})
 	rest := types.Movement{Money: apitest.CNY("987.70"), Reference: "rest"}
 	if _, err := s.As(apitest.Platform).Merchant("m1").Debit(t.Context(), rest); err != nil {
 		t.Fatal(err)
@@ -137,18 +137,18 @@ func TestCorrectionIsOfferedWithAnEmptyWallet(t *testing.T) {
 // The policy's own reasons and labels appear from the moment it is published.
 func TestReasonLabels(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	const label = "迟到补偿"
-	s.publish(func(p *domain.Policy) {
+	s.Publish(func(p *domain.Policy) {
 		p.ReasonsAllowed, p.ReasonLabels = []string{"late", "shipping"}, map[string]string{"late": label, "shipping": "補運費"}
 	})
-	b := s.upToDate(apitest.Agent)
-	b.get("/console/pay?order=o1").has(t, "<span>"+label+"</span>", "<span>"+heading("label.reason.shipping")+"</span>")
-	b.post("/console/several", "do", "judge", "table", "o2,1.00,"+label).has(t, ">"+label+"</span>", english("several.ok"))
-	p := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "late", OrderNo: "o1"})
-	month := p.RequestedAt.Add(shanghai).UTC().Format("2006-01")
+	b := s.UpToDate(apitest.Agent)
+	b.Get("/console/pay?order=o1").Has(t, "<span>"+label+"</span>", "<span>"+Heading("label.reason.shipping")+"</span>")
+	b.Post("/console/several", "do", "judge", "table", "o2,1.00,"+label).Has(t, ">"+label+"</span>", English("several.ok"))
+	p := s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "late", OrderNo: "o1"})
+	month := p.RequestedAt.Add(Shanghai).UTC().Format("2006-01")
 	for _, at := range []string{"/pay", "/records", "/records/" + p.PayoutNo, "/search?q=o1", "/report?month=" + month} {
-		if text := textOf(readDocument(t, b.get(Root+at)).root); !strings.Contains(text, label) || strings.Contains(text, "Late") {
+		if text := TextOf(ReadDocument(t, b.Get(Root+at)).Root); !strings.Contains(text, label) || strings.Contains(text, "Late") {
 			t.Errorf("%s does not show the label: %s", at, text)
 		}
 	}

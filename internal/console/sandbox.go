@@ -22,10 +22,10 @@ type sandboxNotice struct {
 
 // sandboxNotice is nil where everything is real.
 func (c *Console) sandboxNotice(r *http.Request) *sandboxNotice {
-	anybody, _ := c.clientFor(r, "")
+	anybody, _ := c.ClientFor(r, "")
 	s, err := anybody.Sandbox(r.Context())
 	if err != nil {
-		c.o.Log.WarnContext(r.Context(), "console: cannot find out whether the ledger is on the sandbox", "error", err)
+		c.Options.Log.WarnContext(r.Context(), "console: cannot find out whether the ledger is on the sandbox", "error", err)
 		return nil
 	}
 	n := sandboxNotice{SMS: s.SMS, OnPage: s.Payouts == types.SandboxAll}
@@ -34,50 +34,50 @@ func (c *Console) sandboxNotice(r *http.Request) *sandboxNotice {
 	} else if !s.SMS {
 		return nil
 	}
-	if c.demoFor(r) {
-		n.Inbox = c.o.Demo.Inbox
+	if c.DemoFor(r) {
+		n.Inbox = c.Options.Demo.Inbox
 	}
 	return &n
 }
 
 // sandboxCode is the code of a payout's simulated SMS, or "" if the API does not show it.
-func sandboxCode(v *visit, payout string) string {
-	sms, err := v.merchant.SandboxCode(v.Context(), payout)
+func sandboxCode(v *Visit, payout string) string {
+	sms, err := v.Merchant.SandboxCode(v.Context(), payout)
 	if err != nil && !client.IsNotFound(err) {
-		v.c.o.Log.WarnContext(v.Context(), "console: cannot get the simulated SMS", "error", err)
+		v.Console.Options.Log.WarnContext(v.Context(), "console: cannot get the simulated SMS", "error", err)
 	}
 	return sms.Code
 }
 
 // newKey is a form's idempotency key, as UUID.MODE. The key carries the mode because it passes
 // through every later step of the form.
-func (v *visit) newKey() string {
-	if v.c.o.Sandbox == nil {
+func (v *Visit) newKey() string {
+	if v.Console.Options.Sandbox == nil {
 		return client.NewKey()
 	}
-	return client.NewKey() + "." + string(livemode.Of(v.c.o.Sandbox(v.merchant.ID())))
+	return client.NewKey() + "." + string(livemode.Of(v.Console.Options.Sandbox(v.Merchant.ID())))
 }
 
-func (v *visit) formIsFromSandbox() bool {
+func (v *Visit) formIsFromSandbox() bool {
 	key, mode, _ := strings.Cut(v.PostFormValue("key"), ".")
 	id, err := uuid.Parse(key)
-	return err == nil && id.Version() == 7 && v.c.fromSandbox(v.merchant.ID(), livemode.Mode(mode), time.Unix(id.Time().UnixTime()))
+	return err == nil && id.Version() == 7 && v.Console.fromSandbox(v.Merchant.ID(), livemode.Mode(mode), time.Unix(id.Time().UnixTime()))
 }
 
 func (c *Console) fromSandbox(merchant string, mode livemode.Mode, issued time.Time) bool {
-	return c.o.Sandbox != nil && mode.Ended(c.o.Sandbox(merchant), issued)
+	return c.Options.Sandbox != nil && mode.Ended(c.Options.Sandbox(merchant), issued)
 }
 
-// isTestPayout reports whether a live ledger's payout moved no money. Imported history also passed
+// IsTestPayout reports whether a live ledger's payout moved no money. Imported history also passed
 // through the sandbox, but its customers were really paid.
-func isTestPayout(p *types.Payout) bool { return p.Simulated && !p.Imported }
+func IsTestPayout(p *types.Payout) bool { return p.Simulated && !p.Imported }
 
 // voidTests voids the tests of a merchant that is live already.
-func voidTests(v *visit) error {
-	merchant := v.text("subject")
-	if err := v.confirm(confirmation{Action: "void_tests", Danger: true, Everywhere: true, Facts: []keyValue{v.fact("merchant", merchant)}}); err != nil {
+func voidTests(v *Visit) error {
+	merchant := v.Text("subject")
+	if err := v.Confirm(Confirmation{Action: "void_tests", Danger: true, Everywhere: true, Facts: []KeyValue{v.Fact("merchant", merchant)}}); err != nil {
 		return err
 	}
-	_, err := v.api.Merchant(merchant).VoidTests(v.Context())
+	_, err := v.API.Merchant(merchant).VoidTests(v.Context())
 	return err
 }

@@ -27,7 +27,7 @@ func TestSandboxNotice(t *testing.T) {
 	type state struct{ ledger, merchant types.Sandbox }
 	var now atomic.Pointer[state]
 	now.Store(&state{})
-	s := newSiteWith(t, func(o *api.Options) {
+	s := NewSiteWith(t, func(o *api.Options) {
 		o.Sandbox = func(merchant string) types.Sandbox {
 			if merchant == "m1" {
 				return now.Load().merchant
@@ -38,28 +38,28 @@ func TestSandboxNotice(t *testing.T) {
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	check := func(b *browser, path string, want ...string) {
+	check := func(b *Browser, path string, want ...string) {
 		t.Helper()
-		got := html.UnescapeString(sandboxBanner.FindString(b.get(path).html))
+		got := html.UnescapeString(sandboxBanner.FindString(b.Get(path).HTML))
 		if n := strings.Count(got, "<p>"); n != len(want) {
-			t.Errorf("%s in %s: the notice is %q, want %v", path, b.lang, got, want)
+			t.Errorf("%s in %s: the notice is %q, want %v", path, b.Lang, got, want)
 		}
 		onlySMS := len(want) == 1 && want[0] == "sandbox.sms.command"
-		if title := "<strong>" + say(explain.Lang(b.lang), "sandbox.title.sms") + "</strong>"; strings.Contains(got, title) != onlySMS {
-			t.Errorf("%s in %s: the notice %q has the wrong title for %v", path, b.lang, got, want)
+		if title := "<strong>" + Say(explain.Lang(b.Lang), "sandbox.title.sms") + "</strong>"; strings.Contains(got, title) != onlySMS {
+			t.Errorf("%s in %s: the notice %q has the wrong title for %v", path, b.Lang, got, want)
 		}
 		for _, name := range want {
-			if !strings.Contains(got, say(explain.Lang(b.lang), name)) || name == "sandbox.sms.command" && !strings.Contains(got, "amends inbox") {
-				t.Errorf("%s in %s: the notice %q lacks %s", path, b.lang, got, name)
+			if !strings.Contains(got, Say(explain.Lang(b.Lang), name)) || name == "sandbox.sms.command" && !strings.Contains(got, "amends inbox") {
+				t.Errorf("%s in %s: the notice %q lacks %s", path, b.Lang, got, name)
 			}
 		}
 	}
 	paths := []string{"/console/no-such-page"}
-	for _, p := range allPages() {
-		paths = append(paths, "/console"+sample.Replace(p.path))
+	for _, p := range AllPages() {
+		paths = append(paths, "/console"+Sample.Replace(p.Path))
 	}
 	all, none := types.SandboxAll, types.SandboxNone
-	owner, stranger := s.as(apitest.Owner), s.browser()
+	owner, stranger := s.BrowserAs(apitest.Owner), s.Browser()
 	for _, c := range []struct {
 		state
 		langs        []explain.Lang
@@ -81,7 +81,7 @@ func TestSandboxNotice(t *testing.T) {
 	} {
 		now.Store(&c.state)
 		for _, lang := range c.langs {
-			owner.lang, stranger.lang = string(lang), string(lang)
+			owner.Lang, stranger.Lang = string(lang), string(lang)
 			check(stranger, "/console/login", c.login...)
 			for _, path := range paths {
 				check(owner, path, c.pages...)
@@ -93,7 +93,7 @@ func TestSandboxNotice(t *testing.T) {
 // The demo has a page with the codes, and the notice leads there.
 func TestSandboxNoticeInDemo(t *testing.T) {
 	t.Parallel()
-	got := sandboxBanner.FindString(newSite(t).as(apitest.Agent).get("/console/more").html)
+	got := sandboxBanner.FindString(NewSite(t).BrowserAs(apitest.Agent).Get("/console/more").HTML)
 	if !strings.Contains(got, `href="/demo/inbox"`) {
 		t.Errorf("the notice is %q", got)
 	}
@@ -103,7 +103,7 @@ func TestSandboxNoticeInDemo(t *testing.T) {
 func TestSimulatedPayoutIsMarked(t *testing.T) {
 	t.Parallel()
 	var live atomic.Bool
-	s := &formSite{site: newSiteWith(t, func(o *api.Options) {
+	s := &FormSite{Site: NewSiteWith(t, func(o *api.Options) {
 		o.Sandbox = func(string) types.Sandbox {
 			if live.Load() {
 				return types.Sandbox{Payouts: types.SandboxNone}
@@ -111,26 +111,26 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 			return types.Sandbox{Payouts: types.SandboxAll}
 		}
 	}, func(*Options) {})}
-	s.openShop()
-	no := s.request("1.00", "PAID")
-	p, err := s.owner().Payout(t.Context(), no)
-	s.must(nil, err)
+	s.OpenShop()
+	no := s.Request("1.00", "PAID")
+	p, err := s.Owner().Payout(t.Context(), no)
+	s.Must(nil, err)
 	zone, err := time.LoadLocation("Asia/Shanghai")
-	s.must(nil, err)
+	s.Must(nil, err)
 	report := "/report?month=" + p.RequestedAt.In(zone).Format("2006-01")
-	mark := ">" + english("sandbox.mark") + "</span>"
+	mark := ">" + English("sandbox.mark") + "</span>"
 	for _, isLive := range []bool{false, true} {
 		live.Store(isLive)
-		for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: mark, report: english("report.simulated")} {
-			if got := strings.Contains(s.session(apitest.Owner).get(Root+path).html, want); got != isLive {
+		for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: mark, report: English("report.simulated")} {
+			if got := strings.Contains(s.Session(apitest.Owner).Get(Root+path).HTML, want); got != isLive {
 				t.Errorf("live %t: %s has %q: %t", isLive, path, want, got)
 			}
 		}
-		if got := strings.Contains(s.session(apitest.Owner).get(Root+"/records/"+no).html, english("payment.done")); got == isLive {
+		if got := strings.Contains(s.Session(apitest.Owner).Get(Root+"/records/"+no).HTML, English("payment.done")); got == isLive {
 			t.Errorf("live %t: the page says that the customer has the money: %t", isLive, got)
 		}
 	}
-	other, err := s.owner().PayoutsPage(t.Context(), client.PayoutFilter{Rail: "alipay"}, client.Page{})
+	other, err := s.Owner().PayoutsPage(t.Context(), client.PayoutFilter{Rail: "alipay"}, client.Page{})
 	if err != nil || len(other.Payouts) > 0 {
 		t.Errorf("payouts of another rail: %v, %v", other.Payouts, err)
 	}
@@ -139,30 +139,30 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 // Staff who read that the customer received nothing would pay again.
 func TestImportedPayoutIsNoTestPayout(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSiteWith(t, func(o *api.Options) {
+	s := &FormSite{Site: NewSiteWith(t, func(o *api.Options) {
 		o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: types.SandboxNone} }
 	}, func(*Options) {})}
-	s.openShop()
+	s.OpenShop()
 	ctx := t.Context()
-	s.must(nil, s.Orders(ctx, "past"))
+	s.Must(nil, s.Orders(ctx, "past"))
 	request := types.PayoutRequest{OrderNo: "past", Money: apitest.CNY("1.23"), Reason: "shipping", Entry: "backfill"}
 	receipt, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(ctx, request)
-	s.must(nil, err)
+	s.Must(nil, err)
 	no := receipt.Value.PayoutNo
-	s.awaitStatus(no, "PAID")
-	p, err := s.owner().Payout(ctx, no)
-	s.must(nil, err)
+	s.AwaitStatus(no, "PAID")
+	p, err := s.Owner().Payout(ctx, no)
+	s.Must(nil, err)
 	zone, err := time.LoadLocation("Asia/Shanghai")
-	s.must(nil, err)
+	s.Must(nil, err)
 
 	report := "/report?month=" + p.RequestedAt.In(zone).Format("2006-01")
-	mark := ">" + english("record.imported.mark") + "</span>"
+	mark := ">" + English("record.imported.mark") + "</span>"
 	denials := []string{
-		">" + english("sandbox.mark") + "</span>", english("sandbox.payout"), english("report.simulated"),
-		english("payment.message.test", "message", ""),
+		">" + English("sandbox.mark") + "</span>", English("sandbox.payout"), English("report.simulated"),
+		English("payment.message.test", "message", ""),
 	}
-	for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: english("record.imported"), report: "1.23"} {
-		page := s.session(apitest.Owner).get(Root + path).html
+	for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: English("record.imported"), report: "1.23"} {
+		page := s.Session(apitest.Owner).Get(Root + path).HTML
 		if !strings.Contains(page, want) {
 			t.Errorf("%s lacks %q", path, want)
 		}

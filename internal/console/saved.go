@@ -14,12 +14,12 @@ const savedLife = 5 * time.Minute
 
 // noteSaved makes the next page confirm the submitted form, with the most specific of the
 // messages saved.PAGE.ACTION, saved.PAGE and saved.
-func (v *visit) noteSaved() {
-	for _, name := range []string{"saved." + v.page.name + "." + v.action(), "saved." + v.page.name, "saved"} {
-		if hasText(name) {
-			k := cookie(v.Request, savedCookie, name)
+func (v *Visit) noteSaved() {
+	for _, name := range []string{"saved." + v.Page.Name + "." + v.Action(), "saved." + v.Page.Name, "saved"} {
+		if HasText(name) {
+			k := Cookie(v.Request, savedCookie, name)
 			k.MaxAge = int(savedLife / time.Second)
-			http.SetCookie(v.w, k)
+			http.SetCookie(v.Writer, k)
 			return
 		}
 	}
@@ -27,16 +27,16 @@ func (v *visit) noteSaved() {
 
 // takeSaved returns the pending confirmation, once; "" if there is none. The background
 // refresh of another tab leaves it alone.
-func (v *visit) takeSaved() string {
-	k, err := cookieOf(v.Request, savedCookie)
+func (v *Visit) takeSaved() string {
+	k, err := CookieOf(v.Request, savedCookie)
 	if err != nil || v.Header.Get(refreshHeader) != "" {
 		return ""
 	}
-	gone := cookie(v.Request, savedCookie, "")
+	gone := Cookie(v.Request, savedCookie, "")
 	gone.MaxAge = -1
-	http.SetCookie(v.w, gone)
-	if group, _, _ := strings.Cut(k.Value, "."); group != "saved" || !hasText(k.Value) || v.Method != http.MethodGet {
+	http.SetCookie(v.Writer, gone)
+	if group, _, _ := strings.Cut(k.Value, "."); group != "saved" || !HasText(k.Value) || v.Method != http.MethodGet {
 		return ""
 	}
-	return v.say(k.Value)
+	return v.Say(k.Value)
 }

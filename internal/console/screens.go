@@ -23,39 +23,39 @@ import (
 )
 
 //go:embed templates/*.html
-var templateFiles embed.FS
+var TemplateFiles embed.FS
 
 // pageTemplate returns the template of a page with the shell and the parts, in one language.
 type pageTemplate = func() (*template.Template, error)
 
-// parse prepares every page once for each language: its functions know the language, so
+// ParseTemplates prepares every page once for each language: its functions know the language, so
 // that no part needs to be told. A page is parsed when it is first shown, because each holds
 // its own copy of all parts, and most are never shown in most languages.
-func (c *Console) parse(frame, shared fs.FS, screens []screen) error {
+func (c *Console) ParseTemplates(frame, shared fs.FS, screens []Screen) error {
 	const parts = "templates/parts*.html"
-	c.screens = map[string]pageTemplate{}
+	c.Templates = map[string]pageTemplate{}
 	for _, lang := range explain.Langs() {
-		base, err := template.New("shell.html").Funcs(functions(lang, c.assets.address)).Option("missingkey=error").ParseFS(frame, "templates/shell.html", parts)
+		base, err := template.New("shell.html").Funcs(Functions(lang, c.assets.address)).Option("missingkey=error").ParseFS(frame, "templates/shell.html", parts)
 		if err == nil {
 			_, err = base.ParseFS(shared, parts)
 		}
 		if err != nil {
 			return err
 		}
-		for _, s := range append([]screen{{templates: frame}, {templates: shared}}, screens...) {
-			names, _ := fs.Glob(s.templates, "templates/*.html") // only a malformed pattern fails
-			own, _ := fs.Glob(s.templates, parts)
+		for _, s := range append([]Screen{{Templates: frame}, {Templates: shared}}, screens...) {
+			names, _ := fs.Glob(s.Templates, "templates/*.html") // only a malformed pattern fails
+			own, _ := fs.Glob(s.Templates, parts)
 			for _, name := range names {
 				page := strings.TrimSuffix(path.Base(name), ".html")
 				if page == "shell" || slices.Contains(own, name) {
 					continue
 				}
-				c.screens[string(lang)+"/"+page] = sync.OnceValues(func() (*template.Template, error) {
+				c.Templates[string(lang)+"/"+page] = sync.OnceValues(func() (*template.Template, error) {
 					t, err := base.Clone()
 					if err != nil {
 						return nil, err
 					}
-					return t.ParseFS(s.templates, append([]string{name}, own...)...)
+					return t.ParseFS(s.Templates, append([]string{name}, own...)...)
 				})
 			}
 		}
@@ -63,16 +63,16 @@ func (c *Console) parse(frame, shared fs.FS, screens []screen) error {
 	return nil
 }
 
-// functions are what templates can call. assets are the addresses of the static files, by name.
-func functions(lang explain.Lang, assets map[string]string) template.FuncMap {
+// Functions are what templates can call. assets are the addresses of the static files, by name.
+func Functions(lang explain.Lang, assets map[string]string) template.FuncMap {
 	return template.FuncMap{
-		"t":          func(name string, pairs ...any) string { return say(lang, name, pairs...) },
-		"label":      func(kind, code string) string { return capital(lang, explain.Label(lang, explain.Kind(kind), code)) },
-		"isZeroSum":  func(s types.Sum) bool { return minorOf(s) == 0 },
+		"t":          func(name string, pairs ...any) string { return Say(lang, name, pairs...) },
+		"label":      func(kind, code string) string { return Capital(lang, explain.Label(lang, explain.Kind(kind), code)) },
+		"isZeroSum":  func(s types.Sum) bool { return MinorOf(s) == 0 },
 		"head":       func(listing, key string) string { return explain.Header(lang, listing, key) },
-		"account":    func(payee string) string { return accountText(lang, payee) },
-		"customer":   func(account string) string { return customerText(lang, account) },
-		"stateLabel": func(code string) string { return stateLabel(lang, code) },
+		"account":    func(payee string) string { return AccountText(lang, payee) },
+		"customer":   func(account string) string { return CustomerText(lang, account) },
+		"stateLabel": func(code string) string { return StateLabel(lang, code) },
 		"rail":       func(name string) string { return railtext.Name(string(lang), name) },
 		"cause":      func(cause string) string { return railtext.Cause(string(lang), cause) },
 		"trouble":    func(text string) string { return troubleText(lang, text) },
@@ -82,31 +82,31 @@ func functions(lang explain.Lang, assets map[string]string) template.FuncMap {
 		"trialName":  trialName,
 		"split":      strings.Split,
 		"languages":  explain.Langs,
-		"money":      showMoney,
-		"rows":       pageHead,
+		"money":      ShowMoney,
+		"rows":       PageHead,
 		"tone":       tone,
 		"icon":       icon,
 		"asset":      func(name string) string { return assets[name] },
 		"field":      newField,
 		"lang":       func() explain.Lang { return lang },
-		"seg":        escape,
+		"seg":        Escape,
 		"actor":      func(who string) string { return explain.Actor(lang, domain.ParseActor(who)) },
 		"parseActor": domain.ParseActor,
 		"state":      func(service string) string { return strings.TrimPrefix(service, "none") },
-		"sign":       func(m *types.Money) string { return signOf(m) },
+		"sign":       func(m *types.Money) string { return SignOf(m) },
 		"reason": func(code, label string) string {
-			return reasonLabel(lang, code, label)
+			return ReasonLabel(lang, code, label)
 		},
 		"orderTail": func(no string) string { return orderTail(lang, no) },
 		"duration":  func(minutes int) string { return duration(lang, minutes) },
-		"isZero":    isZero,
+		"isZero":    IsZero,
 		"states": func() []string {
-			return slices.Concat(stateGroups[1].states, stateGroups[2].states, stateGroups[3].states, stateGroups[4].states)
+			return slices.Concat(StateGroups[1].States, StateGroups[2].States, StateGroups[3].States, StateGroups[4].States)
 		},
 		"resolutions": func() []string { return []string{"matched_later", "rail_corrected", "our_error", "written_off"} },
 		"dict":        dict,
 		"columns":     func() []string { return recordColumns },
-		"codes":       func(kind string) []string { return knownCodes[kind] },
+		"codes":       func(kind string) []string { return KnownCodes[kind] },
 	}
 }
 
@@ -123,8 +123,8 @@ func dict(pairs ...any) (map[string]any, error) {
 	return all, nil
 }
 
-// capital is a word that stands alone, with a capital where the language has them.
-func capital(lang explain.Lang, word string) string {
+// Capital is a word that stands alone, with a capital where the language has them.
+func Capital(lang explain.Lang, word string) string {
 	if lang != explain.English || word == "" {
 		return word
 	}
@@ -132,14 +132,14 @@ func capital(lang explain.Lang, word string) string {
 	return string(unicode.ToUpper(first)) + word[size:]
 }
 
-// escape is a text as one part of an address.
-func escape(text string) string { return url.PathEscape(text) }
+// Escape is a text as one part of an address.
+func Escape(text string) string { return url.PathEscape(text) }
 
 // signs are what amounts of a currency begin with; others begin with their code.
 var signs = map[string]string{"CNY": "¥", "USD": "$", "EUR": "€", "GBP": "£", "JPY": "¥", "HKD": "HK$", "TWD": "NT$", "SGD": "S$"}
 
-// signOf is what stands before an amount that is typed.
-func signOf(m *types.Money) string {
+// SignOf is what stands before an amount that is typed.
+func SignOf(m *types.Money) string {
 	if m == nil {
 		return ""
 	}
@@ -149,21 +149,21 @@ func signOf(m *types.Money) string {
 // written are amounts as package explain writes them into sentences.
 var written = regexp.MustCompile(`\b([A-Z]{3}) ([0-9]+(?:\.[0-9]+)?)\b`)
 
-// amounts makes those of a sentence look like all others on the page.
-func amounts(text string) string {
+// Amounts makes those of a sentence look like all others on the page.
+func Amounts(text string) string {
 	return written.ReplaceAllStringFunc(text, func(found string) string {
 		currency, amount, _ := strings.Cut(found, " ")
 		if signs[currency] == "" {
 			return found
 		}
-		shown, _ := showMoney(types.Money{Amount: amount, Currency: currency}) // it takes one
+		shown, _ := ShowMoney(types.Money{Amount: amount, Currency: currency}) // it takes one
 		return shown
 	})
 }
 
-// showMoney is an amount as people write it: ¥1,234.50. It takes a types.Money or
+// ShowMoney is an amount as people write it: ¥1,234.50. It takes a types.Money or
 // types.Sum, or a pointer to one; nil is a dash.
-func showMoney(v any) (string, error) {
+func ShowMoney(v any) (string, error) {
 	var m types.Sum
 	switch v := v.(type) {
 	case types.Money:
@@ -264,8 +264,8 @@ func newField(name, label, value string, more ...any) (field, error) {
 	return f, nil
 }
 
-// stateLabel is a payout's state as pages name it.
-func stateLabel(lang explain.Lang, code string) string {
+// StateLabel is a payout's state as pages name it.
+func StateLabel(lang explain.Lang, code string) string {
 	short, _ := texts.In(string(lang)).Text("short.label.state." + code) // exports must keep their label
-	return cmp.Or(short, capital(lang, explain.Label(lang, "state", code)))
+	return cmp.Or(short, Capital(lang, explain.Label(lang, "state", code)))
 }

@@ -9,13 +9,13 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// allTemplates has the files of the shell, of the shared parts and of every screen.
-func allTemplates(t testing.TB) fstest.MapFS {
+// AllTemplates has the files of the shell, of the shared parts and of every screen.
+func AllTemplates(t testing.TB) fstest.MapFS {
 	all := fstest.MapFS{}
-	for _, s := range append([]screen{{templates: templateFiles}, {templates: sharedTemplates}}, testedScreens...) {
-		names, _ := fs.Glob(s.templates, "templates/*.html") // only a malformed pattern fails
+	for _, s := range append([]Screen{{Templates: TemplateFiles}, {Templates: SharedTemplates}}, testedScreens...) {
+		names, _ := fs.Glob(s.Templates, "templates/*.html") // only a malformed pattern fails
 		for _, name := range names {
-			text, err := fs.ReadFile(s.templates, name)
+			text, err := fs.ReadFile(s.Templates, name)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -28,7 +28,7 @@ func allTemplates(t testing.TB) fstest.MapFS {
 // Pages are parsed on first use, so New does not report a mistake in one.
 func TestEveryTemplateParses(t *testing.T) {
 	t.Parallel()
-	screens := newSiteWith(t, nil, nil).consoles[0].screens
+	screens := NewSiteWith(t, nil, nil).Consoles[0].Templates
 	if len(screens) == 0 {
 		t.Fatal("no templates")
 	}

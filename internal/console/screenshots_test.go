@@ -25,10 +25,10 @@ func TestScreenshots(t *testing.T) {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	s := &formSite{site: newSiteWith(t, nil, nil)}
-	s.makeBusy()
-	s.addCase(s.payouts[0])
-	approval := s.ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("120.00"), Reason: "quality", OrderNo: "order-0", InternalNote: "杯盖破损，已核对照片"})
+	s := &FormSite{Site: NewSiteWith(t, nil, nil)}
+	s.MakeBusy()
+	s.AddCase(s.Payouts[0])
+	approval := s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("120.00"), Reason: "quality", OrderNo: "order-0", InternalNote: "杯盖破损，已核对照片"})
 
 	type screen struct{ name, as, address string }
 	screens := []screen{
@@ -38,30 +38,30 @@ func TestScreenshots(t *testing.T) {
 		{"search-results", "platform", "/search?q=order-0"},
 		{"pay-order", "agent", "/pay?order=order-1"},
 		{"pay-error", "agent", "/pay?order=none"},
-		{"payment-code", "agent", "/records/" + s.payouts[3]},
+		{"payment-code", "agent", "/records/" + s.Payouts[3]},
 		{"payment-approval", "owner", "/records/" + approval.PayoutNo},
-		{"batch-pending", "agent", strings.TrimPrefix(s.batches[0], Root)},
+		{"batch-pending", "agent", strings.TrimPrefix(s.Batches[0], Root)},
 	}
 	roles := []string{"owner", "platform", "agent", "auditor"}
-	for _, p := range allPages() {
-		role := roles[slices.IndexFunc(roles, func(role string) bool { return seenBy(role, &p) })]
-		screens = append(screens, screen{p.name, role, strings.ReplaceAll(sample.Replace(p.path), samplePayout, s.payouts[0]) + "?merchant=m1"})
+	for _, p := range AllPages() {
+		role := roles[slices.IndexFunc(roles, func(role string) bool { return SeenBy(role, &p) })]
+		screens = append(screens, screen{p.Name, role, strings.ReplaceAll(Sample.Replace(p.Path), SamplePayout, s.Payouts[0]) + "?merchant=m1"})
 	}
-	b, role := newChrome(t, s.site).tab(look{phone, "zh-Hans", false, true}), ""
+	b, role := NewChrome(t, s.Site).Tab(Look{Width: Phone, Lang: "zh-Hans", Dark: false, Script: true}), ""
 	for _, one := range screens {
 		t.Run(one.name, func(t *testing.T) {
-			b.t = t
+			b.T = t
 			if one.as != role {
 				role = one.as
-				b.as(role)
+				b.As(role)
 			}
-			b.open(Root + one.address)
-			for _, width := range []int64{phone, desk} {
-				b.turn(look{width, "zh-Hans", false, true})
-				b.fits(one.name)
-				height := ask[int64](b, `document.documentElement.scrollHeight`)
-				emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1, Mobile: width == phone})
-				b.picture(fmt.Sprintf("%s-%d", one.name, width))
+			b.Open(Root + one.address)
+			for _, width := range []int64{Phone, Desk} {
+				b.Turn(Look{Width: width, Lang: "zh-Hans", Dark: false, Script: true})
+				b.Fits(one.name)
+				height := Ask[int64](b, `document.documentElement.scrollHeight`)
+				Emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1, Mobile: width == Phone})
+				b.Picture(fmt.Sprintf("%s-%d", one.name, width))
 			}
 		})
 	}

@@ -15,7 +15,7 @@ import (
 
 // searchHandler finds payouts, orders and cases by one value: the API decides what kind of value it is.
 // A user who is bound to no merchant searches all of them.
-var searchHandler = handler{of: &searchPage, get: showSearch}
+var searchHandler = Handler{Of: &SearchPage, Get: showSearch}
 
 // maxQuery is the longest value that the API searches for.
 const maxQuery = 128
@@ -23,55 +23,55 @@ const maxQuery = 128
 type searchView struct {
 	Query   string
 	Allowed bool
-	Head    *tableHead
-	Payouts []recordRow
-	Pager   *pager
+	Head    *TableHead
+	Payouts []RecordRow
+	Pager   *Pager
 
-	Orders    []orderRow
-	OrderHead *tableHead
-	Elsewhere []orderElsewhere
+	Orders    []OrderRow
+	OrderHead *TableHead
+	Elsewhere []OrderElsewhere
 	Unstored  []string // see types.StoredOrders
 
-	profiles merchantProfiles // of the merchants among the results
+	profiles MerchantProfiles // of the merchants among the results
 }
 
-func showSearch(v *visit) (any, error) {
-	view := &searchView{Query: pasted.Number(v.URL.Query().Get("q")), Allowed: v.can("list-payouts"), profiles: merchantProfiles{}}
+func showSearch(v *Visit) (any, error) {
+	view := &searchView{Query: pasted.Number(v.URL.Query().Get("q")), Allowed: v.Can("list-payouts"), profiles: MerchantProfiles{}}
 	if view.Query == "" || !view.Allowed {
 		return view, nil
 	}
 	if utf8.RuneCountInString(view.Query) > maxQuery {
-		return view, v.wrongField("q", "search.long", "n", maxQuery)
+		return view, v.WrongField("q", "search.long", "n", maxQuery)
 	}
 	if to, err := findCase(v, view.Query); err != nil {
 		return view, err
 	} else if to != "" {
-		return redirect(to), nil
+		return Redirect(to), nil
 	}
-	scope, everywhere := v.scope(), v.caller.Merchant == ""
-	found, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Search: view.Query, Totals: true}, client.Page{Limit: recordsShown, Cursor: v.URL.Query().Get("cursor")})
+	scope, everywhere := v.Scope(), v.Caller.Merchant == ""
+	found, err := scope.PayoutsPage(v.Context(), client.PayoutFilter{Search: view.Query, Totals: true}, client.Page{Limit: RecordsShown, Cursor: v.URL.Query().Get("cursor")})
 	if err != nil {
 		return view, err
 	}
-	view.Pager = v.newPager(found.Next)
+	view.Pager = v.NewPager(found.Next)
 	view.setPayouts(v, &found, everywhere)
 	if len(view.Payouts) == 1 && strings.EqualFold(view.Payouts[0].PayoutNo, view.Query) {
-		return redirect(view.Payouts[0].Href), nil
+		return Redirect(view.Payouts[0].Href), nil
 	}
 	if len(view.Payouts) == 0 && !everywhere {
 		no := strings.ToUpper(view.Query)
-		if shop := v.shopOfPayout(no); shop != nil {
-			return redirect(withMerchant(payoutAddress(no), shop.merchant.ID())), nil
+		if shop := v.ShopOfPayout(no); shop != nil {
+			return Redirect(WithMerchant(PayoutAddress(no), shop.Merchant.ID())), nil
 		}
 	}
 	if to := customerFound(view.Query, &found); to != "" {
-		return redirect(to), nil
+		return Redirect(to), nil
 	}
-	if v.URL.Query().Has(cursorParameter) || !v.can("search-orders") { // the further pages are those of the payouts
+	if v.URL.Query().Has(CursorParameter) || !v.Can("search-orders") { // the further pages are those of the payouts
 		return view, nil
 	}
 	if !everywhere {
-		view.Elsewhere = ordersElsewhere(v, view.Query, "elsewhere.open", orderAddress)
+		view.Elsewhere = OrdersElsewhere(v, view.Query, "elsewhere.open", OrderAddress)
 	}
 	if err := view.addOrders(v, scope, everywhere); err != nil {
 		return view, err
@@ -79,8 +79,8 @@ func showSearch(v *visit) (any, error) {
 	return view, view.addPayoutsOfOrder(v, everywhere)
 }
 
-func (s *searchView) setPayouts(v *visit, found *types.Payouts, everywhere bool) {
-	s.Head, s.Payouts = payoutsHead(v, found.Totals), recordRows(v, found.Payouts)
+func (s *searchView) setPayouts(v *Visit, found *types.Payouts, everywhere bool) {
+	s.Head, s.Payouts = payoutsHead(v, found.Totals), RecordRows(v, found.Payouts)
 	for i := range s.Payouts {
 		if row := &s.Payouts[i]; everywhere {
 			row.Href += "?merchant=" + url.QueryEscape(row.Merchant)
@@ -91,20 +91,20 @@ func (s *searchView) setPayouts(v *visit, found *types.Payouts, everywhere bool)
 
 // addPayoutsOfOrder lists the newest payouts of the one order that was found by a value which payouts
 // do not have, such as a tracking number or the end of its number.
-func (s *searchView) addPayoutsOfOrder(v *visit, everywhere bool) error {
+func (s *searchView) addPayoutsOfOrder(v *Visit, everywhere bool) error {
 	if len(s.Payouts) > 0 || len(s.Orders)+len(s.Unstored) != 1 {
 		return nil
 	}
-	merchant, orderNo := v.merchant, ""
+	merchant, orderNo := v.Merchant, ""
 	if len(s.Orders) == 1 {
-		merchant, orderNo = v.api.Merchant(cmp.Or(s.Orders[0].Merchant, v.merchant.ID())), s.Orders[0].OrderNo
+		merchant, orderNo = v.API.Merchant(cmp.Or(s.Orders[0].Merchant, v.Merchant.ID())), s.Orders[0].OrderNo
 	} else {
 		orderNo, s.Unstored = s.Unstored[0], nil
 	}
 	if orderNo == s.Query {
 		return nil
 	}
-	found, err := merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: orderNo, Totals: true}, client.Page{Limit: recordsShown})
+	found, err := merchant.PayoutsPage(v.Context(), client.PayoutFilter{OrderNo: orderNo, Totals: true}, client.Page{Limit: RecordsShown})
 	if err == nil {
 		s.setPayouts(v, &found, everywhere)
 	}
@@ -122,23 +122,24 @@ func customerFound(query string, found *types.Payouts) string {
 	if slices.ContainsFunc(found.Payouts, other) {
 		return ""
 	}
-	return withMerchant(customerAddress(first.CustomerLabel), first.Merchant)
+	return WithMerchant(customerAddress(first.CustomerLabel), first.Merchant)
 }
 
-// orderMatches are the orders that a text may mean, stored or not.
-type orderMatches types.StoredOrders
+// OrderMatches are the orders that a text may mean, stored or not.
+type OrderMatches types.StoredOrders
 
-// findOrders is the search for an order behind Pay, Records and the search box.
-func findOrders(v *visit, scope client.Merchant, text string, limit int) (orderMatches, error) {
+// FindOrders is the search for an order behind Pay, Records and the search box.
+func FindOrders(v *Visit, scope client.Merchant, text string, limit int) (OrderMatches, error) {
 	found, err := scope.SearchOrders(v.Context(), text, client.Page{Limit: limit})
-	if own := v.merchant.ID(); err == nil && own != "" && own != scope.ID() { // only one merchant's records can be searched so
-		ofOwn, _ := v.merchant.SearchOrders(v.Context(), text, client.Page{Limit: limit}) // the page has the other results
+	if own := v.Merchant.ID(); err == nil && own != "" && own != scope.ID() { // only one merchant's records can be searched so
+		ofOwn, _ := v.Merchant.SearchOrders(v.Context(), text, client.Page{Limit: limit}) // the page has the other results
 		found.Unstored = ofOwn.Unstored
 	}
-	return orderMatches(found), err
+	return OrderMatches(found), err
 }
 
-func (m orderMatches) numbers() (all []string) {
+// Numbers lists the stored orders first.
+func (m OrderMatches) Numbers() (all []string) {
 	for _, o := range m.Orders {
 		all = append(all, o.OrderNo)
 	}
@@ -146,48 +147,48 @@ func (m orderMatches) numbers() (all []string) {
 }
 
 // isOnlyMatch reports whether there is one match, and not by part of a nickname.
-func isOnlyMatch(m orderMatches) bool { return len(m.Orders)+len(m.Unstored) == 1 && !m.Partial }
+func isOnlyMatch(m OrderMatches) bool { return len(m.Orders)+len(m.Unstored) == 1 && !m.Partial }
 
-// ordersFound is how many of a customer's newest orders are listed above their payouts.
-const ordersFound = 10
+// OrdersFound is how many of a customer's newest orders are listed above their payouts.
+const OrdersFound = 10
 
-func (s *searchView) addOrders(v *visit, scope client.Merchant, everywhere bool) error {
-	found, err := findOrders(v, scope, s.Query, ordersFound)
+func (s *searchView) addOrders(v *Visit, scope client.Merchant, everywhere bool) error {
+	found, err := FindOrders(v, scope, s.Query, OrdersFound)
 	for _, o := range found.Orders {
-		row := newOrderRow(v, o)
+		row := NewOrderRow(v, o)
 		if everywhere {
 			row.Shop, row.Placed = s.atMerchant(v, o.Merchant, o.PlacedAt)
 		}
 		s.Orders = append(s.Orders, row)
 	}
 	s.Unstored = found.Unstored
-	s.OrderHead = &tableHead{Count: int64(len(s.Orders)), More: found.Next != ""}
+	s.OrderHead = &TableHead{Count: int64(len(s.Orders)), More: found.Next != ""}
 	if s.OrderHead.More {
-		all := url.Values{"q": {s.Query}, "merchant": {cmp.Or(s.Orders[0].Merchant, v.merchant.ID())}}
-		s.OrderHead.Links = []choice{{Name: v.say("search.orders.all"), Href: Root + ordersPage.path + "?" + all.Encode()}}
+		all := url.Values{"q": {s.Query}, "merchant": {cmp.Or(s.Orders[0].Merchant, v.Merchant.ID())}}
+		s.OrderHead.Links = []Choice{{Name: v.Say("search.orders.all"), Href: Root + OrdersPage.Path + "?" + all.Encode()}}
 	}
 	return err
 }
 
 // atMerchant returns a merchant's name, and a time in its zone, as its own pages show it.
-func (s *searchView) atMerchant(v *visit, id string, t *time.Time) (string, *moment) {
-	name, there := s.profiles.visit(v, id)
-	return name, there.at(t)
+func (s *searchView) atMerchant(v *Visit, id string, t *time.Time) (string, *Moment) {
+	name, there := s.profiles.Visit(v, id)
+	return name, there.At(t)
 }
 
-// merchantProfiles caches the profiles for a list that covers several merchants.
-type merchantProfiles map[string]types.MerchantProfile
+// MerchantProfiles caches the profiles for a list that covers several merchants.
+type MerchantProfiles map[string]types.MerchantProfile
 
-// visit returns a merchant's name, and v in its time zone.
-func (p merchantProfiles) visit(v *visit, id string) (string, *visit) {
+// Visit returns a merchant's name, and v in its time zone.
+func (p MerchantProfiles) Visit(v *Visit, id string) (string, *Visit) {
 	profile, known := p[id]
 	if !known && id != "" {
-		m, _ := v.api.Merchant(id).Get(v.Context()) // without it the result has the ID and UTC
+		m, _ := v.API.Merchant(id).Get(v.Context()) // without it the result has the ID and UTC
 		profile, p[id] = m.Profile, m.Profile
 	}
 	there := *v
 	if zone, err := time.LoadLocation(profile.Zone); err == nil {
-		there.zone = zone
+		there.Zone = zone
 	}
 	return cmp.Or(profile.Name, id), &there
 }

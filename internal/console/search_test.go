@@ -13,36 +13,36 @@ import (
 )
 
 // railID is the provider's reference of a paid payout.
-func railID(s *site, no string) string {
-	s.t.Helper()
-	history, err := s.As(apitest.Owner).Merchant("m1").PayoutEvents(s.t.Context(), no)
+func railID(s *Site, no string) string {
+	s.T.Helper()
+	history, err := s.As(apitest.Owner).Merchant("m1").PayoutEvents(s.T.Context(), no)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	for _, e := range history.Events {
 		if event, _ := domain.Decode(e.Type, e.Version, e.Data); e.Type == "PayoutPaid" {
 			return event.(domain.PayoutPaid).RailID
 		}
 	}
-	s.t.Fatalf("%s is not paid", no)
+	s.T.Fatalf("%s is not paid", no)
 	return ""
 }
 
 // The search box and the API, which the CLI's --search calls, find the same payouts.
 func TestSearch(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	first, second := s.pay("o1", "12.30"), s.pay("o2", "4.00")
+	s := NewSite(t)
+	first, second := s.Pay("o1", "12.30"), s.Pay("o2", "4.00")
 	link := regexp.MustCompile(`class="no"><a href="/console/records/([A-Z0-9]+)`)
-	agent, platform := s.as(apitest.Agent), s.as(apitest.Platform)
+	agent, platform := s.BrowserAs(apitest.Agent), s.BrowserAs(apitest.Platform)
 	for query, want := range map[string]string{"o1": first, " BUYER-o2 ": second, railID(s, second): second, "o": "", `"<b>' OR 1=1`: ""} {
-		for _, b := range []*browser{agent, platform} {
-			page, got := b.get("/console/search?q="+url.QueryEscape(query)), ""
-			for _, m := range link.FindAllStringSubmatch(page.html, -1) {
+		for _, b := range []*Browser{agent, platform} {
+			page, got := b.Get("/console/search?q="+url.QueryEscape(query)), ""
+			for _, m := range link.FindAllStringSubmatch(page.HTML, -1) {
 				got += m[1]
 			}
-			if got != want || page.status != 200 || b == platform && want != "" && !strings.Contains(page.html, want+"?merchant=m1") {
-				t.Errorf("%q finds %q with status %d, want %q", query, got, page.status, want)
+			if got != want || page.Status != 200 || b == platform && want != "" && !strings.Contains(page.HTML, want+"?merchant=m1") {
+				t.Errorf("%q finds %q with status %d, want %q", query, got, page.Status, want)
 			}
 		}
 		found, err := s.As(apitest.Platform).AllMerchants().PayoutsPage(t.Context(), client.PayoutFilter{Search: query}, client.Page{})
@@ -54,25 +54,25 @@ func TestSearch(t *testing.T) {
 			t.Errorf("the API finds %q for %q, want %q: %v", got, query, want, err)
 		}
 	}
-	agent.get("/console/search?q=buyer-o3").has(t, `href="/console/orders/o3"`) // it has no payout
-	platform.get("/console/search?q=o3").has(t, `href="/console/orders/o3?merchant=m1"`)
-	if page := platform.get("/console/search?q=" + strings.ToLower(first)); page.at != "/console/records/"+first+"?merchant=m1" {
-		t.Errorf("a payout number leads to %s", page.at)
+	agent.Get("/console/search?q=buyer-o3").Has(t, `href="/console/orders/o3"`) // it has no payout
+	platform.Get("/console/search?q=o3").Has(t, `href="/console/orders/o3?merchant=m1"`)
+	if page := platform.Get("/console/search?q=" + strings.ToLower(first)); page.At != "/console/records/"+first+"?merchant=m1" {
+		t.Errorf("a payout number leads to %s", page.At)
 	}
-	if got := fieldErrorOf(t, agent.get("/console/search?q="+strings.Repeat("9", maxQuery+1)), "q"); got == "" {
+	if got := FieldErrorOf(t, agent.Get("/console/search?q="+strings.Repeat("9", maxQuery+1)), "q"); got == "" {
 		t.Error("a query that is too long has no error")
 	}
 }
 
 func TestSearchByTrackingNumberListsThePayouts(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
+	s := &FormSite{Site: NewSite(t)}
 	order := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("80.00"), TrackingNumbers: &[]string{"773100000001"}}
-	s.must(nil, s.platform().PutOrder(t.Context(), "2026120100458812", order))
-	no := s.pay("2026120100458812", "4.00")
+	s.Must(nil, s.Platform().PutOrder(t.Context(), "2026120100458812", order))
+	no := s.Pay("2026120100458812", "4.00")
 	for _, query := range []string{"773100000001", "458812"} {
-		for _, b := range []*browser{s.upToDate(apitest.Agent), s.upToDate(apitest.Platform)} {
-			b.get(Root+"/search?q="+query).has(t, `id="payouts"`, payoutAddress(no))
+		for _, b := range []*Browser{s.UpToDate(apitest.Agent), s.UpToDate(apitest.Platform)} {
+			b.Get(Root+"/search?q="+query).Has(t, `id="payouts"`, PayoutAddress(no))
 		}
 	}
 }

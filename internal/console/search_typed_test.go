@@ -8,61 +8,61 @@ import (
 
 func TestTypedOrderIsFoundByItsLastDigits(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.allowTypedOrders()
+	s := NewTypingShop(t)
+	s.AllowTypedOrders()
 	const typed, other, stored = "4123456789012347788", "4123456789012357788", "4123456789012367788"
-	no := s.requestOnTyped(typed, "lily", firstCard+", 林梅")
-	for _, b := range []*browser{s.amy, s.wang} {
-		b.get(Root+"/search?q=7788").has(t, payoutAddress(no))
-		b.get(Root+"/search?q=788").lacks(t, payoutAddress(no))
-		page := b.get(Root + "/pay?find=yes&order=7788")
-		page.has(t, "/pay?order="+typed)
-		page.lacks(t, `id="type-order"`, `id="missing"`)
+	no := s.RequestOnTyped(typed, "lily", FirstCard+", 林梅")
+	for _, b := range []*Browser{s.Amy, s.Wang} {
+		b.Get(Root+"/search?q=7788").Has(t, PayoutAddress(no))
+		b.Get(Root+"/search?q=788").Lacks(t, PayoutAddress(no))
+		page := b.Get(Root + "/pay?find=yes&order=7788")
+		page.Has(t, "/pay?order="+typed)
+		page.Lacks(t, `id="type-order"`, `id="missing"`)
 	}
-	s.amy.get(Root+"/pay?find=yes&order="+typed).has(t, `id="type-order"`)
+	s.Amy.Get(Root+"/pay?find=yes&order="+typed).Has(t, `id="type-order"`)
 
-	s.addOrderWithoutAccount(stored, "emma")
-	s.amy.get(Root+"/pay?find=yes&order=7788").has(t, "/pay?order="+typed, "/pay?order="+stored)
-	s.requestOnTyped(other, "mona", "6200000000000039, 孙丽")
-	s.amy.get(Root+"/search?q=7788").has(t, "/search?q="+typed, "/search?q="+other, "/orders/"+stored)
+	s.AddOrderWithoutAccount(stored, "emma")
+	s.Amy.Get(Root+"/pay?find=yes&order=7788").Has(t, "/pay?order="+typed, "/pay?order="+stored)
+	s.RequestOnTyped(other, "mona", "6200000000000039, 孙丽")
+	s.Amy.Get(Root+"/search?q=7788").Has(t, "/search?q="+typed, "/search?q="+other, "/orders/"+stored)
 
-	s.addOrderWithoutAccount(typed, "lily")
-	s.amy.get(Root+"/pay?find=yes&order=47788").has(t, `name="amount"`, `name="order" value="`+typed)
+	s.AddOrderWithoutAccount(typed, "lily")
+	s.Amy.Get(Root+"/pay?find=yes&order=47788").Has(t, `name="amount"`, `name="order" value="`+typed)
 }
 
 func TestCustomerIsNotOfferedAsANewOrder(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.allowTypedOrders()
-	for _, b := range []*browser{s.amy, s.wang} {
+	s := NewTypingShop(t)
+	s.AllowTypedOrders()
+	for _, b := range []*Browser{s.Amy, s.Wang} {
 		for _, text := range []string{"13812340001", "138 1234 0001", "风吹茶香2019", "tb12345678", "nobody"} {
-			page := b.get(Root + "/pay?find=yes&order=" + url.QueryEscape(text))
-			page.has(t, english("pay.missing.customer"))
-			if strings.Contains(page.html, english("pay.missing")) || strings.Contains(page.html, "/edit/order") {
+			page := b.Get(Root + "/pay?find=yes&order=" + url.QueryEscape(text))
+			page.Has(t, English("pay.missing.customer"))
+			if strings.Contains(page.HTML, English("pay.missing")) || strings.Contains(page.HTML, "/edit/order") {
 				t.Errorf("%q is offered as a new order", text)
 			}
 		}
-		b.get(Root+"/pay?find=yes&order=4123456789012347788").has(t, english("pay.missing"))
+		b.Get(Root+"/pay?find=yes&order=4123456789012347788").Has(t, English("pay.missing"))
 	}
 }
 
 func TestWholeNumberOverrulesTheGuess(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.allowTypedOrders()
-	s.requestOnTyped("11234", "lily", firstCard+", 林梅")
+	s := NewTypingShop(t)
+	s.AllowTypedOrders()
+	s.RequestOnTyped("11234", "lily", FirstCard+", 林梅")
 	for _, text := range []string{"dd202701060001", "13801060001", "订单1001", "1234"} {
-		for b, offer := range map[*browser]string{s.amy: `id="type-order"`, s.wang: "/edit/order?new="} {
-			guess := b.get(Root + "/pay?find=yes&order=" + url.QueryEscape(text))
-			if strings.Contains(guess.html, offer) {
+		for b, offer := range map[*Browser]string{s.Amy: `id="type-order"`, s.Wang: "/edit/order?new="} {
+			guess := b.Get(Root + "/pay?find=yes&order=" + url.QueryEscape(text))
+			if strings.Contains(guess.HTML, offer) {
 				t.Errorf("%q is offered at once", text)
 			}
-			b.get(attribute(readDocument(t, guess).find("id", "whole"), "href")).has(t, offer)
+			b.Get(Attribute(ReadDocument(t, guess).Find("id", "whole"), "href")).Has(t, offer)
 		}
 	}
 	for _, text := range []string{"nobody", "lily88@example.com"} {
-		page := s.amy.get(Root + "/pay?find=yes&whole=yes&order=" + url.QueryEscape(text))
-		if strings.Contains(page.html, `id="whole"`) || strings.Contains(page.html, `id="type-order"`) {
+		page := s.Amy.Get(Root + "/pay?find=yes&whole=yes&order=" + url.QueryEscape(text))
+		if strings.Contains(page.HTML, `id="whole"`) || strings.Contains(page.HTML, `id="type-order"`) {
 			t.Errorf("%q can pass for an order number", text)
 		}
 	}
@@ -70,27 +70,27 @@ func TestWholeNumberOverrulesTheGuess(t *testing.T) {
 
 func TestRecordsFindWhatTheOtherBoxesFind(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.allowTypedOrders()
+	s := NewTypingShop(t)
+	s.AllowTypedOrders()
 	const typed, stored = "4123456789012347788", "4123456789012367788"
-	no := s.requestOnTyped(typed, "lily", firstCard+", 林梅")
-	s.amy.get(Root+"/records?search=7788").has(t, payoutAddress(no))
+	no := s.RequestOnTyped(typed, "lily", FirstCard+", 林梅")
+	s.Amy.Get(Root+"/records?search=7788").Has(t, PayoutAddress(no))
 
-	s.addOrderWithoutAccount(stored, "emma")
-	for _, b := range []*browser{s.amy, s.wang} {
-		b.get(Root+"/records?search=7788").has(t, "search="+typed, "search="+stored)
-		b.get(Root+"/records?search=47788").has(t, payoutAddress(no))
+	s.AddOrderWithoutAccount(stored, "emma")
+	for _, b := range []*Browser{s.Amy, s.Wang} {
+		b.Get(Root+"/records?search=7788").Has(t, "search="+typed, "search="+stored)
+		b.Get(Root+"/records?search=47788").Has(t, PayoutAddress(no))
 	}
 	guess := Root + "/records?search=emm"
-	s.wang.expect(s.wang.get(guess), guess, "search="+stored)
+	s.Wang.Expect(s.Wang.Get(guess), guess, "search="+stored)
 }
 
 func TestFilteredRecordsKeepAWholeNumber(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	s.allowTypedOrders()
-	s.requestOnTyped("7788", "lily", firstCard+", 林梅")
-	s.addOrderWithoutAccount("4123456789012367788", "emma")
+	s := NewTypingShop(t)
+	s.AllowTypedOrders()
+	s.RequestOnTyped("7788", "lily", FirstCard+", 林梅")
+	s.AddOrderWithoutAccount("4123456789012367788", "emma")
 	filtered := Root + "/records?search=7788&status=PAID"
-	s.wang.expect(s.wang.get(filtered), filtered, english("records.none"))
+	s.Wang.Expect(s.Wang.Get(filtered), filtered, English("records.none"))
 }

@@ -20,13 +20,13 @@ import (
 
 // serviceHandler opens the service: the owner reads the agreement, ticks it, and pays from then
 // on. It also suspends, resumes and closes.
-var serviceHandler = handler{
-	of: &servicePage, actions: []string{"open", "suspend", "resume", "close"},
-	get: showService,
-	post: func(v *visit) (any, error) {
+var serviceHandler = Handler{
+	Of: &ServicePage, Actions: []string{"open", "suspend", "resume", "close"},
+	Get: showService,
+	Post: func(v *Visit) (any, error) {
 		err := actOnService(v)
 		if err == nil {
-			return v.goTo(Root + "/service")
+			return v.GoTo(Root + "/service")
 		}
 		view, failed := showService(v)
 		if failed != nil {
@@ -36,52 +36,52 @@ var serviceHandler = handler{
 	},
 }
 
-func actOnService(v *visit) (err error) {
-	m, ctx, key := v.merchant, v.Context(), v.key("")
-	switch v.action() {
+func actOnService(v *Visit) (err error) {
+	m, ctx, key := v.Merchant, v.Context(), v.Key("")
+	switch v.Action() {
 	case "open":
 		if v.PostFormValue("read") == "" {
-			return v.wrongField("read", "service.tick")
+			return v.WrongField("read", "service.tick")
 		}
-		_, err = m.AcceptAgreement(ctx, openingTyped(v), key)
+		_, err = m.AcceptAgreement(ctx, OpeningTyped(v), key)
 	case "suspend":
 		_, err = m.SuspendService(ctx, v.PostFormValue("why"), key)
 	case "resume":
 		_, err = m.ResumeService(ctx, key)
 	case "close":
-		err = v.confirm(confirmation{Action: "close", Amount: &v.about.Held, Danger: true, Warning: leavingWarning(v), Facts: []keyValue{
-			v.entered("payment.why", "why"),
+		err = v.Confirm(Confirmation{Action: "close", Amount: &v.About.Held, Danger: true, Warning: LeavingWarning(v), Facts: []KeyValue{
+			v.Entered("payment.why", "why"),
 		}})
-		if err != nil && v.about.Service.State != "closed" { // a repetition finds it closed
+		if err != nil && v.About.Service.State != "closed" { // a repetition finds it closed
 			return err
 		}
 		_, err = m.CloseService(ctx, v.PostFormValue("why"), key)
 	default:
-		err = v.wrong("problem.action")
+		err = v.Wrong("problem.action")
 	}
 	return err
 }
 
-// leavingWarning says what the merchant's customers still wait for; "" if nothing.
-func leavingWarning(v *visit) string {
-	left, err := v.merchant.Outstanding(v.Context())
+// LeavingWarning says what the merchant's customers still wait for; "" if nothing.
+func LeavingWarning(v *Visit) string {
+	left, err := v.Merchant.Outstanding(v.Context())
 	if err != nil {
-		v.c.o.Log.InfoContext(v.Context(), "console: cannot add up outstanding work", "error", err)
-		return outstanding.Warning(texts.In(string(v.lang)), nil, nil)
+		v.Console.Options.Log.InfoContext(v.Context(), "console: cannot add up outstanding work", "error", err)
+		return outstanding.Warning(texts.In(string(v.Lang)), nil, nil)
 	}
-	return outstanding.Warning(texts.In(string(v.lang)), &left, func(m types.Money) string {
-		text, _ := showMoney(m) // it fails only for other types
+	return outstanding.Warning(texts.In(string(v.Lang)), &left, func(m types.Money) string {
+		text, _ := ShowMoney(m) // it fails only for other types
 		return text
 	})
 }
 
 // serviceView is the page.
 type serviceView struct {
-	Form       *form
+	Form       *Form
 	Service    types.Service
-	Since      *moment
+	Since      *Moment
 	SingleShop bool        // the page of merchants has no tab
-	Obstacle   *problemBox // what is to be done before the service can be opened
+	Obstacle   *ProblemBox // what is to be done before the service can be opened
 	// Agreement is the text to accept; nil where the one in force was accepted.
 	Agreement         *types.Agreement
 	Text              template.HTML
@@ -89,17 +89,17 @@ type serviceView struct {
 	Accepted          bool // the text is the one that was accepted
 }
 
-func showService(v *visit) (any, error) {
-	view := &serviceView{Form: v.newForm(), SingleShop: v.isSingleShop(), Service: v.about.Service, Since: v.at(v.about.Service.AgreedAt)}
-	obstacles, err := obstacles(v)
+func showService(v *Visit) (any, error) {
+	view := &serviceView{Form: v.NewForm(), SingleShop: v.IsSingleShop(), Service: v.About.Service, Since: v.At(v.About.Service.AgreedAt)}
+	obstacles, err := Obstacles(v)
 	if err != nil {
 		return nil, err
 	}
-	policy, err := v.nextPolicy()
+	policy, err := v.NextPolicy()
 	if err != nil {
 		return nil, err
 	}
-	view.AskCover, view.OwnShop = offersCover(v, policy), v.administrator != nil
+	view.AskCover, view.OwnShop = OffersCover(v, policy), v.Administrator != nil
 	wanted := ""
 	obstacles.Failures = slices.DeleteFunc(obstacles.Failures, func(f types.Failure) bool {
 		if f.Rule == string(domain.RuleAgreementRequired) {
@@ -108,42 +108,42 @@ func showService(v *visit) (any, error) {
 		return f.Rule == string(domain.RuleAgreementRequired) || f.Rule == string(domain.RuleServiceNotOpen)
 	})
 	if len(obstacles.Failures) > 0 {
-		view.Obstacle = v.problem(obstacles)
+		view.Obstacle = v.Problem(obstacles)
 	}
 	if wanted == "" {
-		wanted = cmp.Or(policy.AgreementVersion, v.about.Service.Agreement, domain.DefaultAgreement)
+		wanted = cmp.Or(policy.AgreementVersion, v.About.Service.Agreement, domain.DefaultAgreement)
 		view.Accepted = wanted == view.Service.Agreement && view.Service.State != "closed"
 	}
-	text, err := v.api.Agreement(v.Context(), wanted)
+	text, err := v.API.Agreement(v.Context(), wanted)
 	if client.IsNotFound(err) {
-		return view, v.wrong("service.notext", "version", wanted)
+		return view, v.Wrong("service.notext", "version", wanted)
 	}
 	if err != nil {
 		return nil, err
 	}
 	view.Agreement = &text
-	view.Text, err = markdown(text.Text)
+	view.Text, err = Markdown(text.Text)
 	return view, err
 }
 
-// obstacles are the rules that stand between the merchant and any payout, as a refusal. There may be none.
-func obstacles(v *visit) (*types.Problem, error) {
-	limits, err := v.merchant.PayoutLimits(v.Context(), "", "")
+// Obstacles are the rules that stand between the merchant and any payout, as a refusal. There may be none.
+func Obstacles(v *Visit) (*types.Problem, error) {
+	limits, err := v.Merchant.PayoutLimits(v.Context(), "", "")
 	return &types.Problem{Status: http.StatusUnprocessableEntity, Failures: limits.Obstacles}, err
 }
 
 // adoptedPolicy is the one that the merchant is under.
-func adoptedPolicy(v *visit) (p domain.Policy, err error) {
-	in, err := v.api.Policy(v.Context(), v.about.Profile.Policy)
+func adoptedPolicy(v *Visit) (p domain.Policy, err error) {
+	in, err := v.API.Policy(v.Context(), v.About.Profile.Policy)
 	if err == nil {
-		p, err = policyIn(&in)
+		p, err = PolicyIn(&in)
 	}
 	return p, err
 }
 
-// markdown is a text as HTML. What looks like HTML in it stays text, and links lead to the
+// Markdown is a text as HTML. What looks like HTML in it stays text, and links lead to the
 // web or nowhere.
-func markdown(text string) (template.HTML, error) {
+func Markdown(text string) (template.HTML, error) {
 	var b bytes.Buffer
 	source := []byte(text)
 	if err := html.New().Render(&b, source, parser.New().Parse(source)); err != nil {

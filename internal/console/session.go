@@ -13,23 +13,24 @@ import (
 // Names of the cookies. A person who is logged in has the token in the first one, and in
 // numbered ones behind it where it is too long for one.
 const (
-	tokenCookie    = "amends_token"
+	TokenCookie    = "amends_token"
 	languageCookie = "amends_language"
-	reasonCookie   = "amends_login_reason" // see showLogin
+	ReasonCookie   = "amends_login_reason" // see showLogin
 )
 
+// Limits of cookies.
 const (
-	// cookieRoom is what browsers take in one cookie, with its name and attributes aside.
-	cookieRoom = 3_800
+	// CookieRoom is what browsers take in one cookie, with its name and attributes aside.
+	CookieRoom = 3_800
 	// tokenCookies is how many of them a token may need: servers take headers of 16 KB.
 	tokenCookies = 3
 )
 
-// cookie is one of ours, for the console alone.
-func cookie(r *http.Request, name, value string) *http.Cookie {
+// Cookie is one of ours, for the console alone.
+func Cookie(r *http.Request, name, value string) *http.Cookie {
 	return &http.Cookie{
 		Name: cookieName(r, name), Value: value, Path: Root, HttpOnly: true, SameSite: http.SameSiteLaxMode,
-		Secure: overTLS(r),
+		Secure: OverTLS(r),
 	}
 }
 
@@ -42,21 +43,21 @@ func cookieName(r *http.Request, name string) string {
 	return name
 }
 
-// cookieOf returns the browser's value of a cookie that cookie made.
-func cookieOf(r *http.Request, name string) (*http.Cookie, error) {
+// CookieOf returns the browser's value of a cookie that cookie made.
+func CookieOf(r *http.Request, name string) (*http.Cookie, error) {
 	return r.Cookie(cookieName(r, name))
 }
 
-// overTLS tells whether the browser speaks TLS, to us or to a proxy. One that says so
+// OverTLS tells whether the browser speaks TLS, to us or to a proxy. One that says so
 // wrongly harms nobody: the browser then keeps its cookies to itself.
-func overTLS(r *http.Request) bool {
+func OverTLS(r *http.Request) bool {
 	return r.TLS != nil || r.Header.Get("X-Forwarded-Proto") == "https"
 }
 
-// tokenOf is the token of a request, "" if it has none. One that says that a second
+// TokenOf is the token of a request, "" if it has none. One that says that a second
 // factor was proved goes first while it lives.
-func tokenOf(r *http.Request) string {
-	if proved, err := cookieOf(r, provedCookie); err == nil && proved.Value != "" {
+func TokenOf(r *http.Request) string {
+	if proved, err := CookieOf(r, provedCookie); err == nil && proved.Value != "" {
 		return proved.Value
 	}
 	return loginToken(r)
@@ -66,7 +67,7 @@ func tokenOf(r *http.Request) string {
 func loginToken(r *http.Request) string {
 	var token strings.Builder
 	for i := range tokenCookies {
-		part, err := cookieOf(r, tokenPart(i))
+		part, err := CookieOf(r, tokenPart(i))
 		if err != nil {
 			break
 		}
@@ -77,39 +78,39 @@ func loginToken(r *http.Request) string {
 
 func tokenPart(i int) string {
 	if i == 0 {
-		return tokenCookie
+		return TokenCookie
 	}
-	return tokenCookie + "_" + strconv.Itoa(i)
+	return TokenCookie + "_" + strconv.Itoa(i)
 }
 
 // expireAt also states the remaining time, because the browser's clock may differ from the server's.
 func (c *Console) expireAt(k *http.Cookie, at time.Time) {
-	k.Expires, k.MaxAge = at, int(at.Sub(c.now())/time.Second)
+	k.Expires, k.MaxAge = at, int(at.Sub(c.Now())/time.Second)
 }
 
-// keepToken gives the browser a token until it ends; "" takes it back. It is false for
+// KeepToken gives the browser a token until it ends; "" takes it back. It is false for
 // one that no browser keeps.
-func (c *Console) keepToken(w http.ResponseWriter, r *http.Request, token string, until *time.Time) bool {
-	if len(token) > tokenCookies*cookieRoom {
+func (c *Console) KeepToken(w http.ResponseWriter, r *http.Request, token string, until *time.Time) bool {
+	if len(token) > tokenCookies*CookieRoom {
 		return false
 	}
 	for _, k := range stepCookies(r) { // they open only with the token before
 		dropCookie(w, r, k.Name)
 	}
-	for _, name := range []string{provedCookie, reasonCookie} { // they were of the token before
-		if k, err := cookieOf(r, name); err == nil {
+	for _, name := range []string{provedCookie, ReasonCookie} { // they were of the token before
+		if k, err := CookieOf(r, name); err == nil {
 			dropCookie(w, r, k.Name)
 		}
 	}
 	for i := range tokenCookies {
-		part := token[:min(len(token), cookieRoom)]
+		part := token[:min(len(token), CookieRoom)]
 		token = token[len(part):]
 		if part == "" {
-			if _, err := cookieOf(r, tokenPart(i)); err != nil {
+			if _, err := CookieOf(r, tokenPart(i)); err != nil {
 				continue // there is none to take back
 			}
 		}
-		k := cookie(r, tokenPart(i), part)
+		k := Cookie(r, tokenPart(i), part)
 		if part == "" {
 			k.MaxAge = -1
 		} else if until != nil {
@@ -120,9 +121,9 @@ func (c *Console) keepToken(w http.ResponseWriter, r *http.Request, token string
 	return true
 }
 
-// languageOf is what a person chose, else what the browser asks for.
-func languageOf(r *http.Request) explain.Lang {
-	if k, err := cookieOf(r, languageCookie); err == nil {
+// LanguageOf is what a person chose, else what the browser asks for.
+func LanguageOf(r *http.Request) explain.Lang {
+	if k, err := CookieOf(r, languageCookie); err == nil {
 		if lang, ok := explain.Parse(k.Value); ok {
 			return lang
 		}
@@ -130,21 +131,21 @@ func languageOf(r *http.Request) explain.Lang {
 	return explain.Match(r.Header.Get("Accept-Language"))
 }
 
-// languageKept is how long a chosen language is remembered.
-const languageKept = 365 * 24 * time.Hour
+// LanguageKept is how long a chosen language is remembered.
+const LanguageKept = 365 * 24 * time.Hour
 
 func (c *Console) chooseLanguage(w http.ResponseWriter, r *http.Request) {
 	if lang, ok := explain.Parse(r.FormValue("language")); ok {
-		k := cookie(r, languageCookie, string(lang))
-		k.MaxAge = int(languageKept / time.Second)
+		k := Cookie(r, languageCookie, string(lang))
+		k.MaxAge = int(LanguageKept / time.Second)
 		http.SetCookie(w, k)
 	}
-	http.Redirect(w, r, inside(r.FormValue("to")), http.StatusSeeOther)
+	http.Redirect(w, r, Inside(r.FormValue("to")), http.StatusSeeOther)
 }
 
-// inside is an address of the console that a request names, and the console's own for
+// Inside is an address of the console that a request names, and the console's own for
 // any other: nobody is led away from here.
-func inside(to string) string {
+func Inside(to string) string {
 	if to != Root && !strings.HasPrefix(to, Root+"/") && !strings.HasPrefix(to, Root+"?") || strings.ContainsAny(to, "\\\r\n") {
 		return Root
 	}

@@ -20,34 +20,39 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-// fakeMessaging has an SMS provider, a channel that works and one that does not.
-type fakeMessaging struct{ sentTo sync.Map }
+// FakeMessaging has an SMS provider, a channel that works and one that does not.
+type FakeMessaging struct{ SentTo sync.Map }
 
-func (*fakeMessaging) SMSProvider() types.SMSProvider {
+// SMSProvider reports a provider whose test was sent.
+func (*FakeMessaging) SMSProvider() types.SMSProvider {
 	return types.SMSProvider{Kind: "aliyun", Test: types.SMSTestSent}
 }
 
-func (*fakeMessaging) ConfirmTestSMS(string) (bool, error) { return true, nil }
+// ConfirmTestSMS accepts any code.
+func (*FakeMessaging) ConfirmTestSMS(string) (bool, error) { return true, nil }
 
-func (f *fakeMessaging) TestSMS(_ context.Context, phone string, _ explain.Lang) error {
-	f.sentTo.Store(phone, true)
+// TestSMS notes the phone.
+func (f *FakeMessaging) TestSMS(_ context.Context, phone string, _ explain.Lang) error {
+	f.SentTo.Store(phone, true)
 	return nil
 }
 
-func (*fakeMessaging) Channels() ([]types.NotificationChannel, error) {
+// Channels lists the fake channels.
+func (*FakeMessaging) Channels() ([]types.NotificationChannel, error) {
 	return []types.NotificationChannel{{Name: "support", Kind: "wecom", Topics: []string{"approval", "failed"}}, {Name: "books", Kind: "mail"}}, nil
 }
 
-func (f *fakeMessaging) TestChannel(_ context.Context, name string) error {
+// TestChannel fails for the channel books.
+func (f *FakeMessaging) TestChannel(_ context.Context, name string) error {
 	if name == "books" {
 		return errors.New("the mailbox is full")
 	}
-	f.sentTo.Store(name, true)
+	f.SentTo.Store(name, true)
 	return nil
 }
 
-// withProviders gives the API providers that can be tested.
-func withProviders(o *api.Options, m *fakeMessaging) {
+// WithProviders gives the API providers that can be tested.
+func WithProviders(o *api.Options, m *FakeMessaging) {
 	sandbox := o.Rails
 	o.Upkeep.Messaging, o.Upkeep.Connections = m, listedConnections{}
 	o.Rails = func(ctx context.Context, book bool) ([]types.Rail, error) {
@@ -60,38 +65,39 @@ func withProviders(o *api.Options, m *fakeMessaging) {
 }
 
 // suspendWithWebhook is a ledger state. The webhook's endpoint ends it at the first event.
-func suspendWithWebhook(s *formSite) {
-	s.openShop()
+func suspendWithWebhook(s *FormSite) {
+	s.OpenShop()
 	endpoint := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusGone) }))
-	s.t.Cleanup(endpoint.Close)
-	hook, err := s.owner().AddWebhook(s.t.Context(), types.WebhookPut{Address: endpoint.URL})
-	s.must(nil, err)
-	s.must(s.platform().Suspend(s.t.Context(), "fake orders"))
-	poll.Until(s.t, "the webhook has ended", func() bool {
-		hook, err = s.owner().Webhook(s.t.Context(), hook.ID)
-		s.must(nil, err)
+	s.T.Cleanup(endpoint.Close)
+	hook, err := s.Owner().AddWebhook(s.T.Context(), types.WebhookPut{Address: endpoint.URL})
+	s.Must(nil, err)
+	s.Must(s.Platform().Suspend(s.T.Context(), "fake orders"))
+	poll.Until(s.T, "the webhook has ended", func() bool {
+		hook, err = s.Owner().Webhook(s.T.Context(), hook.ID)
+		s.Must(nil, err)
 		return hook.State == "gone"
 	})
 }
 
 // press submits a form with a new idempotency key.
-func press(b *browser, path, action string, pairs ...string) shown {
-	b.s.t.Helper()
-	return b.post(path, append(pairs, "key", client.NewKey(), "merchant", "m1", "do", action)...)
+func press(b *Browser, path, action string, pairs ...string) Shown {
+	b.S.T.Helper()
+	return b.Post(path, append(pairs, "key", client.NewKey(), "merchant", "m1", "do", action)...)
 }
 
-func textAt(t *testing.T, page shown, id string) string {
+// TextAt is the text of the element with an ID.
+func TextAt(t *testing.T, page Shown, id string) string {
 	t.Helper()
-	n := readDocument(t, page).find("id", id)
+	n := ReadDocument(t, page).Find("id", id)
 	if n == nil {
-		t.Fatalf("%s (%d) has no #%s: %s", page.at, page.status, id, page.html)
+		t.Fatalf("%s (%d) has no #%s: %s", page.At, page.Status, id, page.HTML)
 	}
-	return textOf(n)
+	return TextOf(n)
 }
 
 func TestWebhookPages(t *testing.T) {
 	t.Parallel()
-	s, ctx := &formSite{site: newSite(t)}, t.Context()
+	s, ctx := &FormSite{Site: NewSite(t)}, t.Context()
 	var mu sync.Mutex
 	var credits []string // webhook-id of each WalletCredited that arrived
 	endpoint := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
@@ -103,69 +109,69 @@ func TestWebhookPages(t *testing.T) {
 		}
 	}))
 	defer endpoint.Close()
-	b := s.as(apitest.Owner)
+	b := s.BrowserAs(apitest.Owner)
 
-	press(b, webhooksPath, "add", "address", "not a URL", "form_name", "add").has(t, english("webhooks.address.wrong"))
-	secret := textAt(t, press(b, webhooksPath, "add", "address", endpoint.URL, "types", "WalletCredited", "types", "AgentAdded"), "secret")
-	all, err := s.owner().Webhooks(ctx)
+	press(b, WebhooksPath, "add", "address", "not a URL", "form_name", "add").Has(t, English("webhooks.address.wrong"))
+	secret := TextAt(t, press(b, WebhooksPath, "add", "address", endpoint.URL, "types", "WalletCredited", "types", "AgentAdded"), "secret")
+	all, err := s.Owner().Webhooks(ctx)
 	if err != nil || len(all.Webhooks) != 1 || !strings.HasPrefix(secret, "whsec_") {
 		t.Fatal(all, secret, err)
 	}
-	id, at := all.Webhooks[0].ID, webhooksPath+"/"+all.Webhooks[0].ID
-	if page := b.get(at); strings.Contains(page.html, secret) || !strings.Contains(page.html, `value="AgentAdded" checked`) {
-		t.Errorf("the page shows the secret, or saving it would drop an event type: %s", page.html)
+	id, at := all.Webhooks[0].ID, WebhooksPath+"/"+all.Webhooks[0].ID
+	if page := b.Get(at); strings.Contains(page.HTML, secret) || !strings.Contains(page.HTML, `value="AgentAdded" checked`) {
+		t.Errorf("the page shows the secret, or saving it would drop an event type: %s", page.HTML)
 	}
-	if got := textAt(t, press(b, at, "test"), "tested"); !strings.Contains(got, "200") {
+	if got := TextAt(t, press(b, at, "test"), "tested"); !strings.Contains(got, "200") {
 		t.Errorf("the test shows %q", got)
 	}
 
-	s.must(s.platform().Credit(ctx, types.Movement{Money: apitest.CNY("1.00"), Reference: "bank-2"}))
+	s.Must(s.Platform().Credit(ctx, types.Movement{Money: apitest.CNY("1.00"), Reference: "bank-2"}))
 	var delivered types.WebhookDelivery
 	poll.Until(t, "the delivery is recorded", func() bool {
-		recent, err := s.owner().WebhookDeliveries(ctx, id)
-		s.must(nil, err)
+		recent, err := s.Owner().WebhookDeliveries(ctx, id)
+		s.Must(nil, err)
 		delivered = recent.Deliveries[0]
 		return delivered.Type == "WalletCredited"
 	})
 	from := fmt.Sprint(delivered.Position, " ", delivered.Event)
-	b.get(at).has(t, `<option value="`+from+`">`)
-	b.confirmed(press(b, at, "replay", "from", from))
+	b.Get(at).Has(t, `<option value="`+from+`">`)
+	b.Confirmed(press(b, at, "replay", "from", from))
 	poll.Until(t, "the event arrives again", func() bool {
 		mu.Lock()
 		defer mu.Unlock()
 		return len(credits) >= 2 && !slices.ContainsFunc(credits, func(id string) bool { return id != delivered.Event })
 	})
 
-	if rotated := textAt(t, b.confirmed(press(b, at, "rotate")), "secret"); rotated == secret || !strings.HasPrefix(rotated, "whsec_") {
+	if rotated := TextAt(t, b.Confirmed(press(b, at, "rotate")), "secret"); rotated == secret || !strings.HasPrefix(rotated, "whsec_") {
 		t.Errorf("the secret after rotation is %q", rotated)
 	}
 	removal := press(b, at, "remove")
 	for range 2 {
-		if got := b.confirmed(removal); got.status != http.StatusOK || got.at != webhooksPath {
-			t.Errorf("removal: %d at %s", got.status, got.at)
+		if got := b.Confirmed(removal); got.Status != http.StatusOK || got.At != WebhooksPath {
+			t.Errorf("removal: %d at %s", got.Status, got.At)
 		}
 	}
-	if _, err := s.owner().Webhook(ctx, id); !client.IsNotFound(err) {
+	if _, err := s.Owner().Webhook(ctx, id); !client.IsNotFound(err) {
 		t.Errorf("after removal: %v", err)
 	}
 }
 
 func TestProviderTests(t *testing.T) {
 	t.Parallel()
-	providers := &fakeMessaging{}
-	b := newSiteWith(t, func(o *api.Options) { withProviders(o, providers) }, nil).as(apitest.Platform)
+	providers := &FakeMessaging{}
+	b := NewSiteWith(t, func(o *api.Options) { WithProviders(o, providers) }, nil).BrowserAs(apitest.Platform)
 	const health, notifications = "/console/platform/health", "/console/platform/notifications"
-	b.get(health).lacks(t, english("test.failing"))
+	b.Get(health).Lacks(t, English("test.failing"))
 	failed := press(b, health, "test_rails")
-	failed.has(t, "no permission", english("test.failing"), english("health.missing"))
-	if got := press(b, health, "test_sms", "phone", "12"); got.status != http.StatusBadRequest {
-		t.Errorf("an invalid number: %d", got.status)
+	failed.Has(t, "no permission", English("test.failing"), English("health.missing"))
+	if got := press(b, health, "test_sms", "phone", "12"); got.Status != http.StatusBadRequest {
+		t.Errorf("an invalid number: %d", got.Status)
 	}
-	press(b, health, "test_sms", "phone", "13800138000").has(t, english("sms.test.sent"))
-	press(b, notifications, "test", "channel", "support").has(t, english("test.accepted"))
-	press(b, notifications, "test", "channel", "books").has(t, "the mailbox is full", english("test.failing"))
+	press(b, health, "test_sms", "phone", "13800138000").Has(t, English("sms.test.sent"))
+	press(b, notifications, "test", "channel", "support").Has(t, English("test.accepted"))
+	press(b, notifications, "test", "channel", "books").Has(t, "the mailbox is full", English("test.failing"))
 	for recipient, want := range map[string]bool{"13800138000": true, "support": true, "12": false} {
-		if _, sent := providers.sentTo.Load(recipient); sent != want {
+		if _, sent := providers.SentTo.Load(recipient); sent != want {
 			t.Errorf("sent to %s: %t", recipient, sent)
 		}
 	}
@@ -173,21 +179,21 @@ func TestProviderTests(t *testing.T) {
 
 func TestPlatformSuspends(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
-	platform, owner := s.as(apitest.Platform), s.as(apitest.Owner)
+	s := &FormSite{Site: NewSite(t)}
+	platform, owner := s.BrowserAs(apitest.Platform), s.BrowserAs(apitest.Owner)
 	state := func() string {
-		service, err := s.owner().Service(t.Context())
-		s.must(nil, err)
+		service, err := s.Owner().Service(t.Context())
+		s.Must(nil, err)
 		return fmt.Sprint(service.State, " ", service.SuspendedByPlatform)
 	}
-	platform.confirmed(press(platform, shopsPath+"m1", "suspend", "why", "fake orders"))
-	if page := owner.get("/console/service"); !strings.Contains(textAt(t, page, "suspension"), "fake orders") || strings.Contains(page.html, `value="resume"`) {
-		t.Errorf("the owner sees no reason, or a button to resume: %s", page.html)
+	platform.Confirmed(press(platform, ShopsPath+"m1", "suspend", "why", "fake orders"))
+	if page := owner.Get("/console/service"); !strings.Contains(TextAt(t, page, "suspension"), "fake orders") || strings.Contains(page.HTML, `value="resume"`) {
+		t.Errorf("the owner sees no reason, or a button to resume: %s", page.HTML)
 	}
-	if got := press(owner, "/console/service", "resume"); got.status < http.StatusBadRequest || state() != "suspended true" {
-		t.Errorf("the owner resumes: %d, %s", got.status, state())
+	if got := press(owner, "/console/service", "resume"); got.Status < http.StatusBadRequest || state() != "suspended true" {
+		t.Errorf("the owner resumes: %d, %s", got.Status, state())
 	}
-	platform.confirmed(press(platform, shopsPath+"m1", "reinstate"))
+	platform.Confirmed(press(platform, ShopsPath+"m1", "reinstate"))
 	if state() != "open false" {
 		t.Errorf("after reinstatement: %s", state())
 	}

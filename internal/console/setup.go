@@ -13,16 +13,16 @@ import (
 
 // setupHandler has one form that takes an empty ledger to its first payout, and afterwards links to
 // what is left before going live. The API derives each step's state from the ledger.
-var setupHandler = handler{
-	of: &setupPage, actions: []string{"start"},
-	get: func(v *visit) (any, error) {
+var setupHandler = Handler{
+	Of: &SetupPage, Actions: []string{"start"},
+	Get: func(v *Visit) (any, error) {
 		view, err := showSetup(v)
 		if err != nil {
 			return nil, err
 		}
 		return view, nil
 	},
-	post: func(v *visit) (any, error) {
+	Post: func(v *Visit) (any, error) {
 		view, err := showSetup(v)
 		if err != nil {
 			return nil, err
@@ -41,7 +41,7 @@ const setupPath = Root + "/setup"
 var stepPages = map[string]string{"agreement": "service", "funds": "wallet", "orders": "order_upload", "staff": "team", "payout": "pay"}
 
 type setupView struct {
-	Form     *form
+	Form     *Form
 	Platform bool // the person is an administrator
 
 	// What the form asks for.
@@ -66,90 +66,90 @@ type setupStep struct {
 // Asks reports whether the form has a required part.
 func (s *setupView) Asks() bool { return s.AskShop || s.AskPolicy || s.Agreement != nil }
 
-// setupUnfinished reports whether the set-up has a required step left for this person to see.
-func (v *visit) setupUnfinished() bool {
-	if !v.can("get-setup") || v.merchant.ID() == "" && len(v.shops) > 0 {
+// SetupUnfinished reports whether the set-up has a required step left for this person to see.
+func (v *Visit) SetupUnfinished() bool {
+	if !v.Can("get-setup") || v.Merchant.ID() == "" && len(v.Shops) > 0 {
 		return false
 	}
-	setup, err := v.api.Setup(v.Context(), v.merchant.ID())
+	setup, err := v.API.Setup(v.Context(), v.Merchant.ID())
 	if err != nil {
-		if !isPreparing(err) {
-			v.c.o.Log.WarnContext(v.Context(), "console: cannot get the set-up checklist", "error", err)
+		if !IsPreparing(err) {
+			v.Console.Options.Log.WarnContext(v.Context(), "console: cannot get the set-up checklist", "error", err)
 		}
 	}
 	return slices.ContainsFunc(setup.Steps, func(s types.SetupStep) bool { return !s.Done && !s.Optional })
 }
 
-func showSetup(v *visit) (*setupView, error) {
+func showSetup(v *Visit) (*setupView, error) {
 	ctx := v.Context()
-	setup, err := v.api.Setup(ctx, v.merchant.ID())
+	setup, err := v.API.Setup(ctx, v.Merchant.ID())
 	if err != nil {
 		return nil, err
 	}
-	if setup.Merchant != v.merchant.ID() {
-		m, err := v.api.Merchant(setup.Merchant).Get(ctx)
+	if setup.Merchant != v.Merchant.ID() {
+		m, err := v.API.Merchant(setup.Merchant).Get(ctx)
 		if err != nil {
 			return nil, err
 		}
-		v.turnTo(m)
+		v.TurnTo(m)
 	}
-	view, done := &setupView{Form: v.newForm(), Platform: v.can("publish-policy")}, map[string]bool{}
+	view, done := &setupView{Form: v.NewForm(), Platform: v.Can("publish-policy")}, map[string]bool{}
 	for _, s := range setup.Steps {
 		done[s.Step] = s.Done
 		if name, listed := stepPages[s.Step]; listed && (s.Step != "agreement" || !s.Done) {
 			step := setupStep{SetupStep: s}
-			for _, p := range v.openPages(name) {
-				step.Href = Root + p.path
+			for _, p := range v.OpenPages(name) {
+				step.Href = Root + p.Path
 			}
 			view.Steps = append(view.Steps, step)
 		}
 	}
 	if done["merchant"] {
-		view.Sandbox, err = v.merchant.Sandbox(ctx)
+		view.Sandbox, err = v.Merchant.Sandbox(ctx)
 	} else {
-		view.Sandbox, err = v.api.Sandbox(ctx)
+		view.Sandbox, err = v.API.Sandbox(ctx)
 	}
 	if err != nil || !view.Platform {
 		return view, err
 	}
 	simulated := view.Sandbox.Payouts == types.SandboxAll
 	view.AskShop, view.AskPolicy, view.Samples = !done["merchant"], !done["policy"], simulated && !done["funds"]
-	if done["merchant"] && v.administrator == nil {
-		view.Owner = shopsPath + escape(v.merchant.ID())
+	if done["merchant"] && v.Administrator == nil {
+		view.Owner = ShopsPath + Escape(v.Merchant.ID())
 	}
-	if view.policy, err = policyOfShop(v); err != nil || done["agreement"] || v.caller.User == "" || len(v.shops) > 1 {
+	if view.policy, err = policyOfShop(v); err != nil || done["agreement"] || v.Caller.User == "" || len(v.Shops) > 1 {
 		return view, err
 	}
 	return view, view.addAgreement(v)
 }
 
 // policyOfShop is the merchant's policy or, before there is a merchant, the one that it would get.
-func policyOfShop(v *visit) (*types.PolicyVersion, error) {
-	all, err := v.api.Policies(v.Context())
-	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.about.Profile.Policy, policy.TemplateName) })
-	if err != nil || len(all.Policies) == 0 || i < 0 && v.merchant.ID() != "" {
+func policyOfShop(v *Visit) (*types.PolicyVersion, error) {
+	all, err := v.API.Policies(v.Context())
+	i := slices.IndexFunc(all.Policies, func(p types.PolicyVersion) bool { return p.Name == cmp.Or(v.About.Profile.Policy, policy.TemplateName) })
+	if err != nil || len(all.Policies) == 0 || i < 0 && v.Merchant.ID() != "" {
 		return nil, err
 	}
 	return &all.Policies[max(i, 0)], nil
 }
 
-func (s *setupView) addAgreement(v *visit) error {
+func (s *setupView) addAgreement(v *Visit) error {
 	version := domain.DefaultAgreement
 	s.AskCover = s.AskPolicy // the policy of the set-up allows one
 	if s.policy != nil {
-		p, err := policyIn(s.policy)
+		p, err := PolicyIn(s.policy)
 		if err != nil {
 			return err
 		}
-		version, s.AskCover = cmp.Or(p.AgreementVersion, version), offersCover(v, &p)
+		version, s.AskCover = cmp.Or(p.AgreementVersion, version), OffersCover(v, &p)
 	}
-	agreement, err := v.api.Agreement(v.Context(), version)
+	agreement, err := v.API.Agreement(v.Context(), version)
 	if client.IsNotFound(err) {
-		return v.wrong("service.notext", "version", version)
+		return v.Wrong("service.notext", "version", version)
 	}
 	if err == nil {
 		s.Agreement = &agreement
-		s.Text, err = markdown(agreement.Text)
+		s.Text, err = Markdown(agreement.Text)
 	}
 	return err
 }

@@ -12,41 +12,41 @@ import (
 	"github.com/amends-ledger/amends/internal/api/apitest"
 )
 
-// addAdministrator adds a password session, for the forms with which it acts as the owner.
-func (s *formSite) addAdministrator() {
-	link, err := s.As(apitest.Platform).InviteMember(s.t.Context(), types.MemberInvite{Role: "platform", Account: "admin"})
-	s.must(nil, err)
-	session, err := s.As("").AcceptInvitation(s.t.Context(), types.InvitationAccept{Code: link.Code, Name: "wang", Password: testPassword})
-	s.must(nil, err)
-	s.sessions = append(s.sessions, client.Token(session.Token))
+// AddAdministrator adds a password session, for the forms with which it acts as the owner.
+func (s *FormSite) AddAdministrator() {
+	link, err := s.As(apitest.Platform).InviteMember(s.T.Context(), types.MemberInvite{Role: "platform", Account: "admin"})
+	s.Must(nil, err)
+	session, err := s.As("").AcceptInvitation(s.T.Context(), types.InvitationAccept{Code: link.Code, Name: "wang", Password: TestPassword})
+	s.Must(nil, err)
+	s.Sessions = append(s.Sessions, client.Token(session.Token))
 }
 
 // The checklist follows the ledger, whoever changes it.
 func TestSetupFollowsTheLedger(t *testing.T) {
 	t.Parallel()
-	s, ctx := &formSite{site: newSiteWith(t, nil, nil)}, t.Context()
+	s, ctx := &FormSite{Site: NewSiteWith(t, nil, nil)}, t.Context()
 	expect := func(as client.Token, want string, unfinished bool) {
 		t.Helper()
-		page, done := readDocument(t, s.session(as).get(setupPath)), []string{}
-		for n := range page.root.Descendants() {
-			if attribute(n, "class") == "complete" {
-				done = append(done, strings.TrimPrefix(attribute(n, "id"), "step-"))
+		page, done := ReadDocument(t, s.Session(as).Get(setupPath)), []string{}
+		for n := range page.Root.Descendants() {
+			if Attribute(n, "class") == "complete" {
+				done = append(done, strings.TrimPrefix(Attribute(n, "id"), "step-"))
 			}
 		}
-		if got := strings.Join(done, " "); page.status != http.StatusOK || got != want {
-			t.Errorf("as %s: status %d, done %q, want %q", as, page.status, got, want)
+		if got := strings.Join(done, " "); page.Status != http.StatusOK || got != want {
+			t.Errorf("as %s: status %d, done %q, want %q", as, page.Status, got, want)
 		}
-		if got := strings.Contains(s.session(as).get("/console/home").html, `id="setup"`); got != unfinished {
+		if got := strings.Contains(s.Session(as).Get("/console/home").HTML, `id="setup"`); got != unfinished {
 			t.Errorf("after %q the home page links to the checklist: %t", want, got)
 		}
 	}
 	expect(apitest.Platform, "", true)
-	s.must(nil, s.Register(ctx))
+	s.Must(nil, s.Register(ctx))
 	expect(apitest.Platform, "", true)
-	s.must(nil, s.Shop(ctx))
+	s.Must(nil, s.Shop(ctx))
 	expect(apitest.Owner, "funds orders staff", true)
-	s.pay("o1", "1.00")
-	s.must(s.owner().DisableQuota(ctx, "amy"))
+	s.Pay("o1", "1.00")
+	s.Must(s.Owner().DisableQuota(ctx, "amy"))
 	expect(apitest.Owner, "funds orders payout", false)
 	expect(apitest.Platform, "funds orders payout", false)
 
@@ -60,27 +60,27 @@ func TestSetupFollowsTheLedger(t *testing.T) {
 func TestSetupForm(t *testing.T) {
 	t.Parallel()
 	for _, rails := range []string{types.SandboxAll, types.SandboxNone} {
-		s, ctx := &formSite{site: newSiteWith(t, func(o *api.Options) {
+		s, ctx := &FormSite{Site: NewSiteWith(t, func(o *api.Options) {
 			o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: rails} }
 		}, nil)}, t.Context()
-		s.addAdministrator()
-		b := s.session(s.sessions[0])
-		hash := attribute(readDocument(t, b.get(setupPath)).find("name", "text_hash"), "value")
-		start := func(phone string) shown {
-			return b.post(setupPath, "key", client.NewKey(), "do", "start", "name", "Shop", "phone", phone, "currency", "jpy", "zone", "Asia/Tokyo",
+		s.AddAdministrator()
+		b := s.Session(s.Sessions[0])
+		hash := Attribute(ReadDocument(t, b.Get(setupPath)).Find("name", "text_hash"), "value")
+		start := func(phone string) Shown {
+			return b.Post(setupPath, "key", client.NewKey(), "do", "start", "name", "Shop", "phone", phone, "currency", "jpy", "zone", "Asia/Tokyo",
 				"payee_source", "order", "sms_cover", "yes", "samples", "yes", "read", "yes", "agreement", domain.DefaultAgreement, "text_hash", hash)
 		}
-		if page := start("1"); page.status < http.StatusBadRequest {
-			t.Errorf("a wrong phone number: %d at %s", page.status, page.at)
+		if page := start("1"); page.Status < http.StatusBadRequest {
+			t.Errorf("a wrong phone number: %d at %s", page.Status, page.At)
 		}
 		for range 2 {
-			if page := start("+8613800138000"); page.status != http.StatusOK || strings.Contains(page.html, english("service.stop.agreement")) {
-				t.Fatalf("status %d: %s", page.status, page.html)
+			if page := start("+8613800138000"); page.Status != http.StatusOK || strings.Contains(page.HTML, English("service.stop.agreement")) {
+				t.Fatalf("status %d: %s", page.Status, page.HTML)
 			}
 		}
 		shop := s.As(apitest.Platform).Merchant(firstShop)
 		m, err := shop.Get(ctx)
-		s.must(nil, err)
+		s.Must(nil, err)
 		funds := map[string]string{types.SandboxAll: "10000", types.SandboxNone: "0"}[rails]
 		if m.Service.State != "open" || m.Service.Agreement != domain.DefaultAgreement || m.Available != (types.Money{Amount: funds, Currency: "JPY"}) {
 			t.Errorf("sandbox %s: service %+v, available %v", rails, m.Service, m.Available)
@@ -91,14 +91,14 @@ func TestSetupForm(t *testing.T) {
 		if c := m.SMSCover; c == nil || c.Total.Amount != "5000" || c.Minutes != 240 {
 			t.Errorf("cover %+v", c)
 		}
-		p := s.latestPolicy()
+		p := s.LatestPolicy()
 		if *p.AmountMax != (domain.Money{Minor: 2000, Currency: "JPY"}) || p.PayeeNotOnOrder != domain.PayeeRequireApproval || p.PayeeSource != domain.PayeeSourceOrder {
 			t.Errorf("policy %+v", p)
 		}
 		if *p.PayeeReviewMax != *p.AmountMax {
 			t.Errorf("typed accounts need approval above %s, before an agent's quota may", p.PayeeReviewMax)
 		}
-		s.must(shop.Change(ctx, types.MerchantPatch{WalletOpen: new(false)}))
+		s.Must(shop.Change(ctx, types.MerchantPatch{WalletOpen: new(false)}))
 		limits, err := s.As(apitest.Platform).Merchant(firstShop).PayoutLimits(ctx, "", "", client.As("owner"))
 		if err != nil || len(limits.Obstacles) != 1 || limits.Obstacles[0].Rule != string(domain.RuleWalletNotOpen) {
 			t.Errorf("with a closed wallet: %+v, %v", limits, err)

@@ -19,9 +19,9 @@ import (
 
 // severalHandler pays several customers at once: a table is pasted or chosen, every row is
 // judged, and one code confirms all.
-var severalHandler = handler{
-	of: &severalPage, actions: []string{"judge", "ask"},
-	get: func(v *visit) (any, error) {
+var severalHandler = Handler{
+	Of: &SeveralPage, Actions: []string{"judge", "ask"},
+	Get: func(v *Visit) (any, error) {
 		if v.URL.Query().Has("template") {
 			return sendBatchTemplate(v)
 		}
@@ -30,18 +30,18 @@ var severalHandler = handler{
 		}
 		return newSeveralView(v), nil
 	},
-	post: func(v *visit) (any, error) { return submitBatch(v, v.action() == "ask") },
-	again: func(v *visit) (any, error) {
+	Post: func(v *Visit) (any, error) { return submitBatch(v, v.Action() == "ask") },
+	Again: func(v *Visit) (any, error) {
 		page, err := submitBatch(v, false)
 		if view, ok := page.(*severalView); ok && err == nil {
-			view.Changed = v.action() == "ask" && !view.isAsPreviewed(v)
+			view.Changed = v.Action() == "ask" && !view.isAsPreviewed(v)
 		}
 		return page, err
 	},
 }
 
 // submitBatch previews the form's table, or requests it if it is asked for as it was previewed.
-func submitBatch(v *visit, ask bool) (any, error) {
+func submitBatch(v *Visit, ask bool) (any, error) {
 	view := newSeveralView(v)
 	content, err := view.given(v)
 	if err != nil {
@@ -56,7 +56,7 @@ func submitBatch(v *visit, ask bool) (any, error) {
 		return view, err
 	}
 	if view.Sheet.Mistakes != nil {
-		return view, v.wrong("several.mistakes")
+		return view, v.Wrong("several.mistakes")
 	}
 	if ask && view.isAsPreviewed(v) {
 		return view.ask(v)
@@ -67,7 +67,7 @@ func submitBatch(v *visit, ask bool) (any, error) {
 
 // severalView is the page.
 type severalView struct {
-	Form    *form
+	Form    *Form
 	Table   string // as pasted
 	File    upload // its Content is "" unless one was chosen
 	Reasons string // that the policy allows
@@ -101,41 +101,41 @@ func (s *severalView) Ready() bool {
 }
 
 func (s *severalView) digest() string {
-	return hashOf(strings.Join([]string{s.Sheet.digest(), s.Requested, s.Unfunded, s.Again, s.Toggled}, "\n"))
+	return HashOf(strings.Join([]string{s.Sheet.digest(), s.Requested, s.Unfunded, s.Again, s.Toggled}, "\n"))
 }
 
 // isAsPreviewed reports whether the table, the answers and the ticks are those whose total the person saw.
-func (s *severalView) isAsPreviewed(v *visit) bool {
+func (s *severalView) isAsPreviewed(v *Visit) bool {
 	sent := *s
 	sent.Requested, sent.Unfunded, sent.Again = v.PostFormValue("requested"), v.PostFormValue("unfunded"), v.PostFormValue("again")
 	return s.Sheet.Open() == 0 && v.PostFormValue("judged") == sent.digest()
 }
 
 // newSeveralView is the page with the table that was submitted, if any.
-func newSeveralView(v *visit) *severalView {
-	codes, _ := allowedReasons(v) // the page works without the list
+func newSeveralView(v *Visit) *severalView {
+	codes, _ := AllowedReasons(v) // the page works without the list
 	var labels []string
 	for _, code := range codes {
-		labels = append(labels, reasonName(v, code))
+		labels = append(labels, ReasonName(v, code))
 	}
-	return &severalView{Form: v.newForm(), Table: strings.ReplaceAll(v.PostFormValue("table"), "\r\n", "\n"), Reasons: strings.Join(labels, " / ")}
+	return &severalView{Form: v.NewForm(), Table: strings.ReplaceAll(v.PostFormValue("table"), "\r\n", "\n"), Reasons: strings.Join(labels, " / ")}
 }
 
 // sendBatchTemplate sends a table to fill in. Its byte order mark makes Excel read it as UTF-8.
-func sendBatchTemplate(v *visit) (any, error) {
-	v.w.Header().Set("Content-Type", "text/csv; charset=utf-8")
-	v.w.Header().Set("Content-Disposition", `attachment; filename="payouts.csv"`)
-	rows, out := batchTemplate(v), csv.NewWriter(v.w)
+func sendBatchTemplate(v *Visit) (any, error) {
+	v.Writer.Header().Set("Content-Type", "text/csv; charset=utf-8")
+	v.Writer.Header().Set("Content-Disposition", `attachment; filename="payouts.csv"`)
+	rows, out := batchTemplate(v), csv.NewWriter(v.Writer)
 	rows[0][0], out.UseCRLF = "\ufeff"+rows[0][0], true
 	for i, text := range rows[1] { // a reason's label is a user's text, and must not become a formula
 		rows[1][i] = strings.TrimLeft(text, "=+-@\t\r ")
 	}
 	_ = out.WriteAll(rows) // the client is gone
-	return answered{}, nil
+	return Answered{}, nil
 }
 
 // given is the table of the form: a file goes before what was pasted.
-func (s *severalView) given(v *visit) ([]byte, error) {
+func (s *severalView) given(v *Visit) ([]byte, error) {
 	chosen := v.MultipartForm != nil && slices.ContainsFunc(v.MultipartForm.File["file"], func(f *multipart.FileHeader) bool { return f.Size > 0 })
 	if chosen || v.PostFormValue("content") != "" {
 		content, err := s.File.receive(v)
@@ -146,27 +146,28 @@ func (s *severalView) given(v *visit) ([]byte, error) {
 		return content, err
 	}
 	if strings.TrimSpace(s.Table) == "" {
-		return nil, v.wrong("several.nothing")
+		return nil, v.Wrong("several.nothing")
 	}
 	return []byte(s.Table), nil
 }
 
-func hashOf(table string) string {
+// HashOf is a short digest.
+func HashOf(table string) string {
 	sum := sha256.Sum256([]byte(table))
 	return hex.EncodeToString(sum[:8])
 }
 
 // ask requests the rows that the preview counted. After an error, the page has a new preview.
-func (s *severalView) ask(v *visit) (any, error) {
+func (s *severalView) ask(v *Visit) (any, error) {
 	page, err := s.request(v)
-	if _, asks := errors.AsType[*confirmation](err); err == nil || asks {
+	if _, asks := errors.AsType[*Confirmation](err); err == nil || asks {
 		return page, err
 	}
 	_ = s.judge(v) // the first error is the one to show
 	return s, err
 }
 
-func (s *severalView) request(v *visit) (any, error) {
+func (s *severalView) request(v *Visit) (any, error) {
 	counted, unfunded := strings.Fields(v.PostFormValue("requested")), strings.Fields(v.PostFormValue("unfunded"))
 	var rows []types.BatchRequest
 	var isCounted []bool
@@ -182,9 +183,9 @@ func (s *severalView) request(v *visit) (any, error) {
 		}
 	}
 	if len(rows) == 0 {
-		return s, v.wrong("several.none")
+		return s, v.Wrong("several.none")
 	}
-	answers, err := v.merchant.CheckBatch(v.Context(), rows)
+	answers, err := v.Merchant.CheckBatch(v.Context(), rows)
 	if err != nil {
 		return s, err
 	}
@@ -194,22 +195,22 @@ func (s *severalView) request(v *visit) (any, error) {
 		if isCounted[i] {
 			toPay, verdicts = append(toPay, rows[i]), append(verdicts, a)
 		} else if a.Problem == nil { // money has come in, so more would be paid than the total that the person saw
-			return s, v.wrong("several.funded")
+			return s, v.Wrong("several.funded")
 		}
 	}
 	if err := confirmExemptRows(v, toPay, verdicts); err != nil {
 		return s, err
 	}
-	options := []client.Option{v.key("")}
+	options := []client.Option{v.Key("")}
 	if v.PostFormValue("again") == "" { // a colleague may have requested the same table since the preview
 		options = append(options, client.SkipDoubtful())
 	}
-	asked, err := v.merchant.Batch(v.Context(), rows, options...)
+	asked, err := v.Merchant.Batch(v.Context(), rows, options...)
 	if err != nil {
 		return s, err
 	}
 	if !slices.ContainsFunc(asked.Value, func(a types.BatchRow) bool { return a.Status != types.RowSkipped }) {
-		return s, v.wrong("several.none")
+		return s, v.Wrong("several.none")
 	}
 	for i, a := range asked.Value {
 		if a.Status == types.RowSkipped {
@@ -222,16 +223,16 @@ func (s *severalView) request(v *visit) (any, error) {
 		query.Set("skipped", strconv.Itoa(len(skipped)))
 		query["order"] = skipped[:min(len(skipped), skippedShown)]
 	}
-	return v.goOn(Root + "/several/" + escape(asked.Key) + "?" + query.Encode())
+	return v.GoOn(Root + "/several/" + Escape(asked.Key) + "?" + query.Encode())
 }
 
 // skippedShown keeps the address of a batch's page short.
 const skippedShown = 20
 
 // confirmExemptRows asks for confirmation if any row would go out without an SMS code.
-func confirmExemptRows(v *visit, rows []types.BatchRequest, answers []types.BatchRow) error {
+func confirmExemptRows(v *Visit, rows []types.BatchRequest, answers []types.BatchRow) error {
 	var all, exempt []types.Money
-	var marked []judgedRow
+	var marked []JudgedRow
 	for i, a := range answers {
 		all = append(all, rows[i].Money)
 		if row := newJudgedRow(&rows[i], a); a.Problem == nil && notOnOrder(row) {
@@ -244,14 +245,14 @@ func confirmExemptRows(v *visit, rows []types.BatchRequest, answers []types.Batc
 	if len(exempt) == 0 {
 		return nil
 	}
-	total := sumAmounts(v, all)
-	atOnce, err := showMoney(sumAmounts(v, exempt))
+	total := SumAmounts(v, all)
+	atOnce, err := ShowMoney(SumAmounts(v, exempt))
 	if err != nil {
 		return err
 	}
-	return v.confirm(confirmation{Action: "several", Amount: &total, Rows: marked[:min(len(marked), rowsShown)], Facts: []keyValue{
-		{v.say("several.good"), strconv.Itoa(len(rows))},
-		{v.say("several.exempt"), v.say("several.exempt.sum", "n", len(exempt), "sum", atOnce)},
-		{v.say("several.not_on_order"), strconv.Itoa(len(marked))},
+	return v.Confirm(Confirmation{Action: "several", Amount: &total, Rows: marked[:min(len(marked), RowsShown)], Facts: []KeyValue{
+		{Key: v.Say("several.good"), Value: strconv.Itoa(len(rows))},
+		{Key: v.Say("several.exempt"), Value: v.Say("several.exempt.sum", "n", len(exempt), "sum", atOnce)},
+		{Key: v.Say("several.not_on_order"), Value: strconv.Itoa(len(marked))},
 	}})
 }

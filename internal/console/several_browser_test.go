@@ -14,7 +14,7 @@ import (
 )
 
 // shopsBatch writes an invented list of payouts, and returns its path.
-func shopsBatch(s *clearingSite) string {
+func shopsBatch(s *ClearingSite) string {
 	book := excelize.NewFile()
 	defer book.Close()
 	for i, line := range []string{
@@ -30,63 +30,63 @@ func shopsBatch(s *clearingSite) string {
 		"7,b7,9,运费,周敏,6200000000000070,同意,",
 		"合计,,60",
 	} {
-		s.must(nil, book.SetSheetRow("Sheet1", fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
+		s.Must(nil, book.SetSheetRow("Sheet1", fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
 	}
-	s.must(nil, book.AddComment("Sheet1", excelize.Comment{Cell: "C7", Text: "客户要改卡号"}))
-	path := filepath.Join(s.t.TempDir(), "待返款.xlsx")
-	s.must(nil, book.SaveAs(path))
+	s.Must(nil, book.AddComment("Sheet1", excelize.Comment{Cell: "C7", Text: "客户要改卡号"}))
+	path := filepath.Join(s.T.TempDir(), "待返款.xlsx")
+	s.Must(nil, book.SaveAs(path))
 	return path
 }
 
 func TestShopsOwnBatchInBrowser(t *testing.T) {
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	for i := range 7 {
-		s.addOrderWithoutAccount(fmt.Sprint("b", i+1), fmt.Sprint("buyer", i))
+		s.AddOrderWithoutAccount(fmt.Sprint("b", i+1), fmt.Sprint("buyer", i))
 	}
-	wang := newSmallPhone(newChrome(t, s.site), "wang")
-	choose := func(name, value string) { wang.run(chromedp.SetValue(chromedp.CSS("#f-"+name), value)) }
+	wang := NewSmallPhone(NewChrome(t, s.Site), "wang")
+	choose := func(name, value string) { wang.Run(chromedp.SetValue(chromedp.CSS("#f-"+name), value)) }
 	upload := func() {
-		wang.open(Root + "/several")
-		wang.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{shopsBatch(s)}))
-		wang.press("button[value=judge]")
+		wang.Open(Root + "/several")
+		wang.Run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{shopsBatch(s)}))
+		wang.Press("button[value=judge]")
 	}
 	ticked := func(want string) {
 		t.Helper()
-		if got := ask[string](wang.tab, `[...document.querySelectorAll('[name=tick]:checked')].map((c) => c.parentNode.textContent).join(' ')`); got != want {
+		if got := Ask[string](wang.Tab, `[...document.querySelectorAll('[name=tick]:checked')].map((c) => c.parentNode.textContent).join(' ')`); got != want {
 			t.Fatalf("%q are ticked, want %q", got, want)
 		}
 	}
 	upload()
-	wang.sees("未找到打款金额对应的列")
-	wang.sound("batch-columns")
+	wang.Sees("未找到打款金额对应的列")
+	wang.Sound("batch-columns")
 	choose("column_2", "amount")
 	choose("column_3", "reason")
-	wang.press("button[value=judge]")
-	wang.sees("“店长意见”中，哪些值表示该行现在需要打款？")
-	wang.sound("batch-questions")
-	wang.run(click(`[value="pay=店长意见:同意"]`))
-	choose(reasonPrefix+hashOf("少发"), "reason:少发=other")
-	choose(linePrefix+hashOf("9 以下已打款"), lineHoldsBelow)
-	wang.press("button[value=judge]")
+	wang.Press("button[value=judge]")
+	wang.Sees("“店长意见”中，哪些值表示该行现在需要打款？")
+	wang.Sound("batch-questions")
+	wang.Run(Click(`[value="pay=店长意见:同意"]`))
+	choose(reasonPrefix+HashOf("少发"), "reason:少发=other")
+	choose(linePrefix+HashOf("9 以下已打款"), lineHoldsBelow)
+	wang.Press("button[value=judge]")
 	ticked("b1 b2")
 	for _, words := range []string{"小满家居 1月第一周待返款", "备注：“先别打，等退货到仓”", "C7 的批注：“客户要改卡号”", "已跳过：“店长意见”为“再看看”"} {
-		wang.sees(words)
+		wang.Sees(words)
 	}
-	wang.sound("batch-preview")
-	wang.turn(look{desk, "zh-Hans", false, true})
-	wang.sound("batch-preview")
-	wang.run(click("#line-8 [name=tick]"))
-	wang.press("button[value=ask]")
-	wang.sees("申请打款 3 笔，合计 ¥30.00")
-	wang.press("button[value=ask]")
-	if got, want := batchPayouts(s.formSite.site), []string{"b1 8.00 price_difference", "b2 15.00 other", "b6 7.00 shipping"}; !slices.Equal(got, want) {
+	wang.Sound("batch-preview")
+	wang.Turn(Look{Width: Desk, Lang: "zh-Hans", Dark: false, Script: true})
+	wang.Sound("batch-preview")
+	wang.Run(Click("#line-8 [name=tick]"))
+	wang.Press("button[value=ask]")
+	wang.Sees("申请打款 3 笔，合计 ¥30.00")
+	wang.Press("button[value=ask]")
+	if got, want := batchPayouts(s.FormSite.Site), []string{"b1 8.00 price_difference", "b2 15.00 other", "b6 7.00 shipping"}; !slices.Equal(got, want) {
 		t.Fatalf("requested %q, want %q", got, want)
 	}
 
 	upload()
-	wang.sees("已沿用上次相同表头的选择")
-	wang.sees("还有 1 项需要确认")
-	choose(linePrefix+hashOf("9 以下已打款"), lineHoldsBelow)
-	wang.press("button[value=judge]")
+	wang.Sees("已沿用上次相同表头的选择")
+	wang.Sees("还有 1 项需要确认")
+	choose(linePrefix+HashOf("9 以下已打款"), lineHoldsBelow)
+	wang.Press("button[value=judge]")
 	ticked("")
 }

@@ -10,29 +10,29 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// judgedRow is a row and what would become of it.
-type judgedRow struct {
+// JudgedRow is a row and what would become of it.
+type JudgedRow struct {
 	types.BatchRow  // its payee is masked
 	OrderNo, Reason string
 	Money           types.Money
 	Line            int
-	Rules           []ruleBox
+	Rules           []RuleBox
 	Doubtful        bool   // its card number fails the check
-	Rejection       string // see rejectionsByOrder
+	Rejection       string // see RejectionsByOrder
 }
 
-func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) judgedRow {
-	return judgedRow{BatchRow: answer, OrderNo: q.OrderNo, Reason: q.Reason, Money: q.Money, Doubtful: doubtfulCard(q.Payee)}
+func newJudgedRow(q *types.BatchRequest, answer types.BatchRow) JudgedRow {
+	return JudgedRow{BatchRow: answer, OrderNo: q.OrderNo, Reason: q.Reason, Money: q.Money, Doubtful: doubtfulCard(q.Payee)}
 }
 
 // UnpaidPayouts lists the payouts of the row's order that it leaves unpaid.
-func (r judgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Unpaid), ", ") }
+func (r JudgedRow) UnpaidPayouts() string { return strings.Join(domain.Each(r.Unpaid), ", ") }
 
-func notOnOrder(r judgedRow) bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
+func notOnOrder(r JudgedRow) bool { return domain.PayeeOrigin(r.PayeeOrigin).NotOnOrder() }
 
 // previewRow is a line of a batch as the preview shows it.
 type previewRow struct {
-	judgedRow
+	JudgedRow
 	*tableRow
 
 	request *types.BatchRequest // nil unless the row can be requested
@@ -47,7 +47,7 @@ func (r *previewRow) lacksOnlyMoney() bool {
 		return false
 	}
 	isApprovable := func(f types.Failure) bool { return f.LiftedBy == domain.LiftedByApprover }
-	return onlyNeedsTopUp(slices.DeleteFunc(slices.Clone(r.Problem.Failures), isApprovable))
+	return OnlyNeedsTopUp(slices.DeleteFunc(slices.Clone(r.Problem.Failures), isApprovable))
 }
 
 // urgency orders the rows of a long table. It does not depend on ticks, so a row stays on its page.
@@ -59,14 +59,14 @@ func (r *previewRow) urgency() int {
 		return 1
 	case r.Doubtful, r.Unpaid != nil, r.Rejection != "", r.OtherPayouts != nil:
 		return 2
-	case notOnOrder(r.judgedRow), r.NeedsApproval, r.RefundOpen, r.request == nil:
+	case notOnOrder(r.JudgedRow), r.NeedsApproval, r.RefundOpen, r.request == nil:
 		return 3
 	}
 	return 4
 }
 
 // previewRows returns the rows and lines in the table's order.
-func (s *severalView) previewRows(v *visit) (all []*previewRow) {
+func (s *severalView) previewRows(v *Visit) (all []*previewRow) {
 	for _, r := range s.Sheet.rows(v) {
 		row := &previewRow{tableRow: r}
 		all = append(all, row)
@@ -75,17 +75,17 @@ func (s *severalView) previewRows(v *visit) (all []*previewRow) {
 		}
 		read := s.batch.Requests[r.index]
 		q := &types.BatchRequest{PayoutRequest: read.Request}
-		row.judgedRow = newJudgedRow(q, types.BatchRow{})
+		row.JudgedRow = newJudgedRow(q, types.BatchRow{})
 		row.Line = s.Sheet.line(read.Line)
 		if r.isOffered() {
-			row.request, row.Reason = q, reasonName(v, q.Reason)
+			row.request, row.Reason = q, ReasonName(v, q.Reason)
 		}
 	}
 	return all
 }
 
 // check decides each of some rows behind those before it, and records nothing.
-func check(v *visit, rows []*previewRow) error {
+func check(v *Visit, rows []*previewRow) error {
 	if len(rows) == 0 {
 		return nil
 	}
@@ -93,7 +93,7 @@ func check(v *visit, rows []*previewRow) error {
 	for i, r := range rows {
 		requests[i] = *r.request
 	}
-	answers, err := v.merchant.CheckBatch(v.Context(), requests)
+	answers, err := v.Merchant.CheckBatch(v.Context(), requests)
 	for i := 0; err == nil && i < len(rows); i++ {
 		if rows[i].BatchRow = answers[i]; answers[i].RepeatsRow > 0 {
 			rows[i].RepeatsRow = rows[answers[i].RepeatsRow-1].Line
@@ -103,23 +103,23 @@ func check(v *visit, rows []*previewRow) error {
 }
 
 // judge fills in the preview.
-func (s *severalView) judge(v *visit) error {
+func (s *severalView) judge(v *Visit) error {
 	all := s.previewRows(v)
 	rows := slices.DeleteFunc(slices.Clone(all), func(r *previewRow) bool { return r.request == nil })
 	if err := check(v, rows); err != nil {
 		return err
 	}
-	rejections, err := rejectionsByOrder(v, len(rows))
+	rejections, err := RejectionsByOrder(v, len(rows))
 	if err != nil {
 		return err
 	}
 	toggled := toggledTicks(v)
 	for _, r := range rows {
-		r.Rejection = rejections[r.request.OrderNo].text
+		r.Rejection = rejections[r.request.OrderNo].Text
 		r.holdDoubtful(v)
 		r.setTick(r.Holds == nil, toggled)
 	}
-	if len(all) > rowsShown {
+	if len(all) > RowsShown {
 		slices.SortStableFunc(all, func(a, b *previewRow) int { return a.urgency() - b.urgency() })
 	}
 	if ticked := slices.DeleteFunc(slices.Clone(rows), func(r *previewRow) bool { return !r.Ticked }); len(ticked) < len(rows) {
@@ -133,16 +133,16 @@ func (s *severalView) judge(v *visit) error {
 	return nil
 }
 
-func (r *previewRow) holdDoubtful(v *visit) {
+func (r *previewRow) holdDoubtful(v *Visit) {
 	if r.RepeatsPayout != "" {
-		r.Holds = append(r.Holds, v.say("several.before", "payout", r.RepeatsPayout))
+		r.Holds = append(r.Holds, v.Say("several.before", "payout", r.RepeatsPayout))
 	}
 	if r.BouncedPayout != "" {
-		r.Holds = append(r.Holds, v.say("several.bounced", "payout", r.BouncedPayout))
+		r.Holds = append(r.Holds, v.Say("several.bounced", "payout", r.BouncedPayout))
 	}
 }
 
-func (s *severalView) count(v *visit, rows []*previewRow) {
+func (s *severalView) count(v *Visit, rows []*previewRow) {
 	var good []types.Money
 	var lines, unfunded []string
 	for _, r := range rows {
@@ -157,7 +157,7 @@ func (s *severalView) count(v *visit, rows []*previewRow) {
 			s.Again = "yes"
 		}
 		for counter, counts := range map[*int]bool{
-			&s.NotOnOrder: notOnOrder(r.judgedRow), &s.Approvals: r.NeedsApproval, &s.OnPaid: r.OtherPayouts != nil, &s.OnUnpaid: r.Unpaid != nil,
+			&s.NotOnOrder: notOnOrder(r.JudgedRow), &s.Approvals: r.NeedsApproval, &s.OnPaid: r.OtherPayouts != nil, &s.OnUnpaid: r.Unpaid != nil,
 		} {
 			if counts {
 				*counter++
@@ -165,11 +165,11 @@ func (s *severalView) count(v *visit, rows []*previewRow) {
 		}
 	}
 	s.Good, s.Bad = len(good), len(s.Sheet.sheet.Rows)-len(good)-len(unfunded)
-	s.Sum, s.Requested, s.Unfunded = sumAmounts(v, good), strings.Join(lines, " "), strings.Join(unfunded, " ")
+	s.Sum, s.Requested, s.Unfunded = SumAmounts(v, good), strings.Join(lines, " "), strings.Join(unfunded, " ")
 }
 
 // showPage describes the rows of the chosen page.
-func (s *severalView) showPage(v *visit, all []*previewRow) {
+func (s *severalView) showPage(v *Visit, all []*previewRow) {
 	from, to := s.choosePage(v, len(all))
 	s.Rows = all[from:to]
 	for _, r := range s.Rows {
@@ -180,35 +180,35 @@ func (s *severalView) showPage(v *visit, all []*previewRow) {
 			}
 		}
 		s.show(s.Sheet, r.tableRow)
-		r.PayeeOrigin = v.unusualOrigin(r.PayeeOrigin)
+		r.PayeeOrigin = v.UnusualOrigin(r.PayeeOrigin)
 	}
 }
 
-func (r *previewRow) explainRefusal(v *visit) {
-	box := v.problem(r.Problem)
-	if box.Detail == v.say("problem.field.payee") { // which describes the API's single field
-		box.Detail = v.say("several.account")
+func (r *previewRow) explainRefusal(v *Visit) {
+	box := v.Problem(r.Problem)
+	if box.Detail == v.Say("problem.field.payee") { // which describes the API's single field
+		box.Detail = v.Say("several.account")
 	}
 	if r.Rules = box.Rules; len(r.Rules) == 0 {
-		r.Rules = []ruleBox{{What: strings.TrimRight(box.Detail, ".。")}}
+		r.Rules = []RuleBox{{What: strings.TrimRight(box.Detail, ".。")}}
 	}
 	if r.RepeatsRow > 0 {
-		r.Rules = []ruleBox{{What: v.say("several.repeats", "line", r.RepeatsRow)}}
+		r.Rules = []RuleBox{{What: v.Say("several.repeats", "line", r.RepeatsRow)}}
 	} else {
-		addCause(&r.judgedRow, v, r.request)
+		addCause(&r.JudgedRow, v, r.request)
 	}
 }
 
 // addCause looks up what a refusal leaves out. If that fails, the refusal's own words stay.
-func addCause(r *judgedRow, v *visit, q *types.BatchRequest) {
-	if q.Payee == "" && r.Rules[0].What == v.say("several.account") {
-		if _, err := v.merchant.Order(v.Context(), q.OrderNo); client.IsNotFound(err) {
-			r.Rules = []ruleBox{{What: v.say("several.unknown", "order", q.OrderNo)}}
+func addCause(r *JudgedRow, v *Visit, q *types.BatchRequest) {
+	if q.Payee == "" && r.Rules[0].What == v.Say("several.account") {
+		if _, err := v.Merchant.Order(v.Context(), q.OrderNo); client.IsNotFound(err) {
+			r.Rules = []RuleBox{{What: v.Say("several.unknown", "order", q.OrderNo)}}
 		}
 	}
-	for _, f := range failuresOf(r.Problem, domain.RuleDuplicateSuspected) {
-		if earlier, err := v.merchant.Payout(v.Context(), f.Earlier); err == nil {
-			r.Rules = append(r.Rules, ruleBox{What: v.say("several.earlier", "facts", newEarlierPayout(v, earlier).Facts)})
+	for _, f := range FailuresOf(r.Problem, domain.RuleDuplicateSuspected) {
+		if earlier, err := v.Merchant.Payout(v.Context(), f.Earlier); err == nil {
+			r.Rules = append(r.Rules, RuleBox{What: v.Say("several.earlier", "facts", NewEarlierPayout(v, earlier).Facts)})
 		}
 	}
 }

@@ -15,20 +15,20 @@ import (
 	"github.com/amends-ledger/amends/internal/api/apitest"
 )
 
-// chooseBatch previews a file.
-func (b *browser) chooseBatch(content string) shown {
-	return b.upload("/several", "batch.csv", []byte(content), "do", "judge")
+// ChooseBatch previews a file.
+func (b *Browser) ChooseBatch(content string) Shown {
+	return b.Upload("/several", "batch.csv", []byte(content), "do", "judge")
 }
 
 // tickOf returns the checkbox of a line of the preview, or nil.
-func tickOf(t *testing.T, page shown, line int) *html.Node {
+func tickOf(t *testing.T, page Shown, line int) *html.Node {
 	t.Helper()
-	row := readDocument(t, page).find("id", fmt.Sprint("line-", line))
+	row := ReadDocument(t, page).Find("id", fmt.Sprint("line-", line))
 	if row == nil {
-		t.Fatalf("no line %d: %s", line, page.html)
+		t.Fatalf("no line %d: %s", line, page.HTML)
 	}
 	for n := range row.Descendants() {
-		if attribute(n, "name") == "tick" {
+		if Attribute(n, "name") == "tick" {
 			return n
 		}
 	}
@@ -36,52 +36,53 @@ func tickOf(t *testing.T, page shown, line int) *html.Node {
 }
 
 // toggle changes the tick of a line, and presses a button.
-func toggle(b *browser, t *testing.T, page shown, line int, action string) shown {
+func toggle(b *Browser, t *testing.T, page Shown, line int, action string) Shown {
 	t.Helper()
-	tick := attribute(tickOf(t, page, line), "value")
-	for _, f := range readDocument(t, page).forms {
-		if values := f.values(func(*html.Node) bool { return true }); slices.Contains(f.actions(), action) {
-			values["tick"] = setMember(values["tick"], tick, !slices.Contains(values["tick"], tick))
-			return b.submit(f, with(values, "do", action)).shown
+	tick := Attribute(tickOf(t, page, line), "value")
+	for _, f := range ReadDocument(t, page).Forms {
+		if values := f.Values(func(*html.Node) bool { return true }); slices.Contains(f.Actions(), action) {
+			values["tick"] = SetMember(values["tick"], tick, !slices.Contains(values["tick"], tick))
+			return b.Submit(f, With(values, "do", action)).Shown
 		}
 	}
 	t.Fatal("no form")
-	return shown{}
+	return Shown{}
 }
 
 // answerOn ticks the checkboxes that have these entries, and presses a button.
-func answerOn(b *browser, t *testing.T, page shown, action string, entries ...string) shown {
+func answerOn(b *Browser, t *testing.T, page Shown, action string, entries ...string) Shown {
 	t.Helper()
-	for _, f := range readDocument(t, page).forms {
-		if !slices.Contains(f.actions(), action) {
+	for _, f := range ReadDocument(t, page).Forms {
+		if !slices.Contains(f.Actions(), action) {
 			continue
 		}
-		values := f.values(func(*html.Node) bool { return true })
+		values := f.Values(func(*html.Node) bool { return true })
 		for _, entry := range entries {
-			if !slices.ContainsFunc(f.fields, func(n *html.Node) bool { return attribute(n, "value") == entry }) {
-				t.Fatalf("no checkbox has %q: %s", entry, page.html)
+			if !slices.ContainsFunc(f.Fields, func(n *html.Node) bool { return Attribute(n, "value") == entry }) {
+				t.Fatalf("no checkbox has %q: %s", entry, page.HTML)
 			}
 			values.Add(answerField, entry)
 		}
-		return b.submit(f, with(values, "do", action)).shown
+		return b.Submit(f, With(values, "do", action)).Shown
 	}
-	t.Fatalf("no button %s: %s", action, page.html)
-	return shown{}
+	t.Fatalf("no button %s: %s", action, page.HTML)
+	return Shown{}
 }
 
-func wantRequested(t *testing.T, page shown, lines string) {
+// WantRequested fails unless a preview's form has these requested lines.
+func WantRequested(t *testing.T, page Shown, lines string) {
 	t.Helper()
-	field := readDocument(t, page).find("name", "requested")
-	if field == nil || attribute(field, "value") != lines {
-		t.Fatalf("the preview does not request the lines %q: %s", lines, page.html)
+	field := ReadDocument(t, page).Find("name", "requested")
+	if field == nil || Attribute(field, "value") != lines {
+		t.Fatalf("the preview does not request the lines %q: %s", lines, page.HTML)
 	}
 }
 
 // batchPayouts lists the order, amount and reason of each request that came in a batch.
-func batchPayouts(s *site) (all []string) {
-	page, err := s.As(apitest.Owner).Merchant("m1").PayoutsPage(s.t.Context(), client.PayoutFilter{Entries: []string{"batch"}}, client.Page{Limit: 100})
+func batchPayouts(s *Site) (all []string) {
+	page, err := s.As(apitest.Owner).Merchant("m1").PayoutsPage(s.T.Context(), client.PayoutFilter{Entries: []string{"batch"}}, client.Page{Limit: 100})
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 	for _, p := range page.Payouts {
 		all = append(all, p.OrderNo+" "+p.Money.Amount+" "+p.Reason)
@@ -92,7 +93,7 @@ func batchPayouts(s *site) (all []string) {
 
 func TestShopsOwnSheetIsAnsweredInPlace(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	if err := s.Orders(t.Context(), "o4", "o5", "o6"); err != nil {
 		t.Fatal(err)
 	}
@@ -101,25 +102,25 @@ func TestShopsOwnSheetIsAnsweredInPlace(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	amy := s.as(apitest.Agent)
-	page := amy.chooseBatch(file)
-	page.has(t, "GB18030", english("upload.fault.column.header"))
-	page = amy.pressOn(page, "judge", "column_0", "order_no", "column_1", "amount", "column_2", "reason")
-	page.has(t, `id="open"`, "一月售后", "先别打")
-	page.lacks(t, `value="ask"`, `可以打" checked`)
-	page = amy.pressOn(answerOn(amy, t, page, "judge", "pay=进度:可以打"), "judge", reasonPrefix+hashOf("少发"), "reason:少发=other")
-	wantRequested(t, page, "3")
+	amy := s.BrowserAs(apitest.Agent)
+	page := amy.ChooseBatch(file)
+	page.Has(t, "GB18030", English("upload.fault.column.header"))
+	page = amy.PressOn(page, "judge", "column_0", "order_no", "column_1", "amount", "column_2", "reason")
+	page.Has(t, `id="open"`, "一月售后", "先别打")
+	page.Lacks(t, `value="ask"`, `可以打" checked`)
+	page = amy.PressOn(answerOn(amy, t, page, "judge", "pay=进度:可以打"), "judge", reasonPrefix+HashOf("少发"), "reason:少发=other")
+	WantRequested(t, page, "3")
 	if tickOf(t, page, 4) == nil || tickOf(t, page, 5) != nil || tickOf(t, page, 6) != nil {
-		t.Errorf("only the row with a remark can be ticked: %s", page.html)
+		t.Errorf("only the row with a remark can be ticked: %s", page.HTML)
 	}
-	amy.pressOn(page, "ask").has(t, `id="skipped"`)
+	amy.PressOn(page, "ask").Has(t, `id="skipped"`)
 
-	page = amy.chooseBatch(header + "o1,3,少发,可以打,\no5,6,少发,可以打,\no6,7,运费,可以打,老客\n")
-	page.has(t, `id="recalled"`, fragment("several.before"))
-	wantRequested(t, page, "4")
+	page = amy.ChooseBatch(header + "o1,3,少发,可以打,\no5,6,少发,可以打,\no6,7,运费,可以打,老客\n")
+	page.Has(t, `id="recalled"`, Fragment("several.before"))
+	WantRequested(t, page, "4")
 	page = toggle(amy, t, page, 5, "ask")
-	page.has(t, `id="changed"`, "¥13.00")
-	amy.pressOn(page, "ask")
+	page.Has(t, `id="changed"`, "¥13.00")
+	amy.PressOn(page, "ask")
 	if got, want := batchPayouts(s), []string{"o1 3.00 other", "o5 6.00 other", "o6 7.00 shipping"}; !slices.Equal(got, want) {
 		t.Errorf("requested %q, want %q", got, want)
 	}
@@ -127,49 +128,49 @@ func TestShopsOwnSheetIsAnsweredInPlace(t *testing.T) {
 
 func TestBatchAsksWhatADividerMeans(t *testing.T) {
 	t.Parallel()
-	amy := newSite(t).as(apitest.Agent)
-	page := amy.act(Root+"/several", "judge", "table", "订单号,金额,原因\no1,3,运费\n以下已打款,,\no2,4,运费")
-	page.lacks(t, `value="ask"`)
+	amy := NewSite(t).BrowserAs(apitest.Agent)
+	page := amy.Act(Root+"/several", "judge", "table", "订单号,金额,原因\no1,3,运费\n以下已打款,,\no2,4,运费")
+	page.Lacks(t, `value="ask"`)
 	for answer, lines := range map[string]string{lineHoldsBelow: "2", lineHoldsAbove: "4", lineIgnored: "2 4"} {
-		answered := amy.pressOn(page, "judge", linePrefix+hashOf("3 以下已打款"), answer)
-		wantRequested(t, answered, lines)
-		answered.has(t, `value="ask"`)
+		answered := amy.PressOn(page, "judge", linePrefix+HashOf("3 以下已打款"), answer)
+		WantRequested(t, answered, lines)
+		answered.Has(t, `value="ask"`)
 	}
 }
 
 func TestAnswersOutlastAMistakeInTheColumns(t *testing.T) {
 	t.Parallel()
-	amy := newSite(t).as(apitest.Agent)
-	page := amy.chooseBatch("订单号,金额,原因,进度\no1,3,少发,可以打\no2,4,运费,等店长\no3,5,运费,可以打\n以下已打款,,,\no4,6,运费,可以打\n")
+	amy := NewSite(t).BrowserAs(apitest.Agent)
+	page := amy.ChooseBatch("订单号,金额,原因,进度\no1,3,少发,可以打\no2,4,运费,等店长\no3,5,运费,可以打\n以下已打款,,,\no4,6,运费,可以打\n")
 	page = answerOn(amy, t, page, "judge", "pay=进度:可以打")
-	page = amy.pressOn(page, "judge", reasonPrefix+hashOf("少发"), "reason:少发=other", linePrefix+hashOf("5 以下已打款"), lineHoldsBelow)
-	page = amy.pressOn(toggle(amy, t, page, 4, "judge"), "judge", "column_1", unused)
-	if page.status != http.StatusUnprocessableEntity {
-		t.Fatalf("a table without amounts got the status %d", page.status)
+	page = amy.PressOn(page, "judge", reasonPrefix+HashOf("少发"), "reason:少发=other", linePrefix+HashOf("5 以下已打款"), lineHoldsBelow)
+	page = amy.PressOn(toggle(amy, t, page, 4, "judge"), "judge", "column_1", unused)
+	if page.Status != http.StatusUnprocessableEntity {
+		t.Fatalf("a table without amounts got the status %d", page.Status)
 	}
-	page = amy.pressOn(page, "judge", "column_1", "")
-	wantRequested(t, page, "2")
-	page.has(t, `value="ask"`)
+	page = amy.PressOn(page, "judge", "column_1", "")
+	WantRequested(t, page, "2")
+	page.Has(t, `value="ask"`)
 }
 
 func TestBatchIsRequestedOnlyAsPreviewed(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	amy := s.as(apitest.Agent)
+	s := NewSite(t)
+	amy := s.BrowserAs(apitest.Agent)
 	const table = "订单号,金额,原因,应退\no1,3,运费,1\no2,4,运费,2"
-	page := amy.pressOn(amy.act(Root+"/several", "judge", "table", table), "judge", "column_3", unused)
-	amy.pressOn(page, "ask", "table", strings.Replace(table, "4", "40", 1)).has(t, `id="changed"`)
-	amy.pressOn(page, "ask", "column_1", unused, "column_3", "amount").has(t, `id="changed"`)
-	wantRequested(t, toggle(amy, t, page, 2, "ask"), "3")
+	page := amy.PressOn(amy.Act(Root+"/several", "judge", "table", table), "judge", "column_3", unused)
+	amy.PressOn(page, "ask", "table", strings.Replace(table, "4", "40", 1)).Has(t, `id="changed"`)
+	amy.PressOn(page, "ask", "column_1", unused, "column_3", "amount").Has(t, `id="changed"`)
+	WantRequested(t, toggle(amy, t, page, 2, "ask"), "3")
 	if got := batchPayouts(s); got != nil {
 		t.Fatalf("requested %q", got)
 	}
-	second := amy.pressOn(page, "judge") // another tab
-	first := amy.pressOn(page, "ask")
-	if again := amy.pressOn(page, "ask"); again.at != first.at {
-		t.Errorf("the same form leads to %s, then to %s", first.at, again.at)
+	second := amy.PressOn(page, "judge") // another tab
+	first := amy.PressOn(page, "ask")
+	if again := amy.PressOn(page, "ask"); again.At != first.At {
+		t.Errorf("the same form leads to %s, then to %s", first.At, again.At)
 	}
-	amy.pressOn(second, "ask").has(t, english("several.none"))
+	amy.PressOn(second, "ask").Has(t, English("several.none"))
 	if got := batchPayouts(s); len(got) != 2 {
 		t.Errorf("requested %q", got)
 	}
@@ -177,43 +178,43 @@ func TestBatchIsRequestedOnlyAsPreviewed(t *testing.T) {
 
 func TestRowToAnAccountThatBouncedStartsUnticked(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	for _, no := range []string{"same1", "same2", "same3"} {
 		if err := s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), no, types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00")}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	no := s.returned("same1", "15.00", "quality")
+	no := s.Returned("same1", "15.00", "quality")
 	const table = "same2,4,shipping\no2,5,shipping"
-	page := s.upToDate(apitest.Agent).act(Root+"/several", "judge", "table", table)
-	wantRequested(t, page, "2")
-	page.has(t, english("several.bounced", "payout", no))
-	wantRequested(t, toggle(s.upToDate(apitest.Agent), t, page, 1, "judge"), "1 2")
+	page := s.UpToDate(apitest.Agent).Act(Root+"/several", "judge", "table", table)
+	WantRequested(t, page, "2")
+	page.Has(t, English("several.bounced", "payout", no))
+	WantRequested(t, toggle(s.UpToDate(apitest.Agent), t, page, 1, "judge"), "1 2")
 
-	s.send(types.PayoutRequest{OrderNo: "same3", Money: apitest.CNY("2.00"), Reason: "activity"}, "PAID")
-	wantRequested(t, s.upToDate(apitest.Agent).act(Root+"/several", "judge", "table", table), "1 2")
+	s.Send(types.PayoutRequest{OrderNo: "same3", Money: apitest.CNY("2.00"), Reason: "activity"}, "PAID")
+	WantRequested(t, s.UpToDate(apitest.Agent).Act(Root+"/several", "judge", "table", table), "1 2")
 }
 
 func TestLongBatchKeepsTicksAcrossPages(t *testing.T) {
 	t.Parallel()
-	amy := newSite(t).as(apitest.Agent)
+	amy := NewSite(t).BrowserAs(apitest.Agent)
 	table := "order_no,amount,reason,x\n"
-	for i := range rowsShown {
+	for i := range RowsShown {
 		table += fmt.Sprintf("none%d,1,shipping,\n", i)
 	}
-	page := amy.pressOn(amy.act(Root+"/several", "judge", "table", table+"o1,3,shipping,\no2,4,shipping,"), "judge", "page", fmt.Sprint(rowsShown))
-	page = amy.pressOn(toggle(amy, t, page, rowsShown+2, "judge"), "judge", "page", "0")
-	page.lacks(t, fmt.Sprintf(`id="line-%d"`, rowsShown+2))
-	wantRequested(t, amy.pressOn(page, "judge"), fmt.Sprint(rowsShown+3))
+	page := amy.PressOn(amy.Act(Root+"/several", "judge", "table", table+"o1,3,shipping,\no2,4,shipping,"), "judge", "page", fmt.Sprint(RowsShown))
+	page = amy.PressOn(toggle(amy, t, page, RowsShown+2, "judge"), "judge", "page", "0")
+	page.Lacks(t, fmt.Sprintf(`id="line-%d"`, RowsShown+2))
+	WantRequested(t, amy.PressOn(page, "judge"), fmt.Sprint(RowsShown+3))
 }
 
 func TestGoingBackKeepsAChosenBatch(t *testing.T) {
 	t.Parallel()
-	owner := newCardShop(t).session(apitest.Owner)
-	page := toggle(owner, t, owner.chooseBatch("order_no,amount,reason\nc1,1,shipping\nc2,2,shipping\n"), 3, "judge")
-	f := readDocument(t, owner.pressOn(page, "ask")).confirmation()
+	owner := NewCardShop(t).Session(apitest.Owner)
+	page := toggle(owner, t, owner.ChooseBatch("order_no,amount,reason\nc1,1,shipping\nc2,2,shipping\n"), 3, "judge")
+	f := ReadDocument(t, owner.PressOn(page, "ask")).Confirmation()
 	if f == nil {
 		t.Fatal("nothing asks for confirmation")
 	}
-	wantRequested(t, owner.submit(f, with(f.filled(), confirmField, goBack)).shown, "2")
+	WantRequested(t, owner.Submit(f, With(f.Filled(), ConfirmField, GoBack)).Shown, "2")
 }

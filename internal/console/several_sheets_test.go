@@ -12,28 +12,28 @@ import (
 
 func TestRememberedAnswerPassesOverNoColumnOfRemarks(t *testing.T) {
 	t.Parallel()
-	amy := newSite(t).as(apitest.Agent)
+	amy := NewSite(t).BrowserAs(apitest.Agent)
 	const header = "订单号,金额,原因,客服,情况\n"
-	page := amy.chooseBatch(header + "o1,3,运费,小周,\no2,4,运费,小周,先别打\no3,4,运费,小周,\n")
-	amy.pressOn(answerOn(amy, t, page, "judge", "ignore=客服"), "ask")
+	page := amy.ChooseBatch(header + "o1,3,运费,小周,\no2,4,运费,小周,先别打\no3,4,运费,小周,\n")
+	amy.PressOn(answerOn(amy, t, page, "judge", "ignore=客服"), "ask")
 
-	amy.chooseBatch(header+"o2,5,运费,小周,\n").has(t, `value="ask"`, `id="recalled"`)
+	amy.ChooseBatch(header+"o2,5,运费,小周,\n").Has(t, `value="ask"`, `id="recalled"`)
 	for cells, answer := range map[string]string{"小周,已退货": "ignore=情况", "不同意,": "ignore=客服"} {
-		page = amy.chooseBatch(header + "o2,5,运费," + cells)
-		page.has(t, english("several.open", "n", 1))
-		page = amy.pressOn(page, "judge")
-		page.lacks(t, `value="ask"`)
-		answerOn(amy, t, page, "judge", answer).has(t, `value="ask"`)
+		page = amy.ChooseBatch(header + "o2,5,运费," + cells)
+		page.Has(t, English("several.open", "n", 1))
+		page = amy.PressOn(page, "judge")
+		page.Lacks(t, `value="ask"`)
+		answerOn(amy, t, page, "judge", answer).Has(t, `value="ask"`)
 	}
 }
 
 func TestUnknownReasonsShareOneAnswer(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	amy := s.as(apitest.Agent)
-	page := amy.chooseBatch("订单号,金额,原因\no1,3,少发\no2,4,破损\no3,5,慢\n")
-	page.has(t, english("several.open", "n", 1))
-	amy.pressOn(amy.pressOn(page, "judge", reasonPrefix+hashOf("破损"), "reason:破损=quality", reasonPrefix+hashOf("*"), "reason:*=other"), "ask")
+	s := NewSite(t)
+	amy := s.BrowserAs(apitest.Agent)
+	page := amy.ChooseBatch("订单号,金额,原因\no1,3,少发\no2,4,破损\no3,5,慢\n")
+	page.Has(t, English("several.open", "n", 1))
+	amy.PressOn(amy.PressOn(page, "judge", reasonPrefix+HashOf("破损"), "reason:破损=quality", reasonPrefix+HashOf("*"), "reason:*=other"), "ask")
 	if got, want := batchPayouts(s), []string{"o1 3.00 other", "o2 4.00 quality", "o3 5.00 other"}; !slices.Equal(got, want) {
 		t.Errorf("requested %q, want %q", got, want)
 	}
@@ -41,16 +41,16 @@ func TestUnknownReasonsShareOneAnswer(t *testing.T) {
 
 func TestOtherColumnsShareOneAnswer(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	if err := s.Orders(t.Context(), "o4", "o5"); err != nil {
 		t.Fatal(err)
 	}
-	amy := s.as(apitest.Agent)
+	amy := s.BrowserAs(apitest.Agent)
 	const header = "订单号,金额,原因,日期,实付,电话\n"
-	page := amy.chooseBatch(header + "o1,3,运费,1.3,300,13812340001\no2,4,运费,1.4,300,13812340002\n")
-	page.has(t, english("several.open", "n", 1), english("sheet.redundant", "names", "实付"))
-	amy.pressOn(answerOn(amy, t, page, "judge", "ignore=日期\tignore=电话"), "ask")
-	amy.pressOn(amy.chooseBatch(header+"o4,3,运费,2.7,300,13812340004\n"), "ask")
+	page := amy.ChooseBatch(header + "o1,3,运费,1.3,300,13812340001\no2,4,运费,1.4,300,13812340002\n")
+	page.Has(t, English("several.open", "n", 1), English("sheet.redundant", "names", "实付"))
+	amy.PressOn(answerOn(amy, t, page, "judge", "ignore=日期\tignore=电话"), "ask")
+	amy.PressOn(amy.ChooseBatch(header+"o4,3,运费,2.7,300,13812340004\n"), "ask")
 	if got := batchPayouts(s); len(got) != 3 {
 		t.Errorf("requested %q", got)
 	}
@@ -58,11 +58,11 @@ func TestOtherColumnsShareOneAnswer(t *testing.T) {
 
 func TestColumnThatIsChosenForOneFieldIsNoLongerAnother(t *testing.T) {
 	t.Parallel()
-	amy := newSite(t).as(apitest.Agent)
-	page := amy.chooseBatch("订单号,金额,原因,状态\no1,3,运费,T-17\n")
-	wantRequested(t, amy.pressOn(page, "judge", "column_3", "external"), "2")
-	amy.pressOn(page, "judge", "column_1", "external").has(t, english("upload.lacks", "field", english("several.field.amount")))
-	amy.pressOn(page, "judge", "column_1", "amount", "column_3", "amount").has(t, fragment("upload.taken"))
+	amy := NewSite(t).BrowserAs(apitest.Agent)
+	page := amy.ChooseBatch("订单号,金额,原因,状态\no1,3,运费,T-17\n")
+	WantRequested(t, amy.PressOn(page, "judge", "column_3", "external"), "2")
+	amy.PressOn(page, "judge", "column_1", "external").Has(t, English("upload.lacks", "field", English("several.field.amount")))
+	amy.PressOn(page, "judge", "column_1", "amount", "column_3", "amount").Has(t, Fragment("upload.taken"))
 }
 
 func TestBatchReadsTheChosenSheet(t *testing.T) {
@@ -80,14 +80,14 @@ func TestBatchReadsTheChosenSheet(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := newSite(t)
-	amy := s.as(apitest.Agent)
-	page := amy.upload("/several", "months.xlsx", file.Bytes(), "do", "judge")
-	page.has(t, "choose the sheet below")
-	page = amy.pressOn(page, "judge", sheetOption, "Sheet1")
-	page = amy.pressOn(page, "ask", sheetOption, "January")
-	page.has(t, `id="changed"`)
-	amy.pressOn(page, "ask")
+	s := NewSite(t)
+	amy := s.BrowserAs(apitest.Agent)
+	page := amy.Upload("/several", "months.xlsx", file.Bytes(), "do", "judge")
+	page.Has(t, "choose the sheet below")
+	page = amy.PressOn(page, "judge", sheetOption, "Sheet1")
+	page = amy.PressOn(page, "ask", sheetOption, "January")
+	page.Has(t, `id="changed"`)
+	amy.PressOn(page, "ask")
 	if got := batchPayouts(s); !slices.Equal(got, []string{"o2 3.00 shipping"}) {
 		t.Errorf("requested %q", got)
 	}

@@ -13,7 +13,7 @@ import (
 // An agent's own table, with the labels of Pay and everyday headings, is paid as it says.
 func TestBatchAtTheFirstAttempt(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	table := "订单号,金额,原因,姓名,银行卡号,快递\n"
 	for i := range 12 {
 		no, amount, state := fmt.Sprint("b", i), "6", "completed"
@@ -23,41 +23,41 @@ func TestBatchAtTheFirstAttempt(t *testing.T) {
 		case 7:
 			state = "refund_open"
 		}
-		s.must(nil, s.platform().PutOrder(t.Context(), no, types.OrderFacts{State: state, Customer: "buyer-" + no, Total: apitest.CNY("900.00")}))
+		s.Must(nil, s.Platform().PutOrder(t.Context(), no, types.OrderFacts{State: state, Customer: "buyer-" + no, Total: apitest.CNY("900.00")}))
 		table += fmt.Sprintf("%s,%s,补运费,客户%c,6222021200%02d,中通\n", no, amount, '甲'+rune(i), i)
 	}
-	s.amy.lang = "zh-Hans"
-	preview := s.amy.pressOn(s.amy.act(Root+"/several", "judge", "table", table), "judge", "column_5", unused)
-	preview.has(t, "<dt>"+say("zh-Hans", "several.good")+"</dt><dd>12</dd>")
+	s.Amy.Lang = "zh-Hans"
+	preview := s.Amy.PressOn(s.Amy.Act(Root+"/several", "judge", "table", table), "judge", "column_5", unused)
+	preview.Has(t, "<dt>"+Say("zh-Hans", "several.good")+"</dt><dd>12</dd>")
 	for line, want := range map[string]string{"2": "several.ok", "6": "several.approval", "9": "label.order_state.refund_open"} {
-		if row := wordsAt(t, preview, "line-"+line); !strings.Contains(row, say("zh-Hans", want)) || !strings.Contains(row, "快递 中通") {
+		if row := WordsAt(t, preview, "line-"+line); !strings.Contains(row, Say("zh-Hans", want)) || !strings.Contains(row, "快递 中通") {
 			t.Errorf("line %s lacks %s: %s", line, want, row)
 		}
 	}
-	batch := s.amy.pressOn(preview, "ask")
-	asked, err := s.platform().PayoutsPage(t.Context(), client.PayoutFilter{OrderNo: "b11"}, client.Page{Limit: 2})
+	batch := s.Amy.PressOn(preview, "ask")
+	asked, err := s.Platform().PayoutsPage(t.Context(), client.PayoutFilter{OrderNo: "b11"}, client.Page{Limit: 2})
 	if err != nil || len(asked.Payouts) != 1 || !strings.Contains(asked.Payouts[0].Payee, "*011") {
-		t.Fatalf("%+v, %v\n%s", asked, err, batch.html)
+		t.Fatalf("%+v, %v\n%s", asked, err, batch.HTML)
 	}
-	batch.has(t, `name="code"`)
+	batch.Has(t, `name="code"`)
 }
 
 func TestBatchStopsAtAnUnreadAccount(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, openShop)
-	page := s.session(apitest.Agent).act(Root+"/several", "judge", "table", "order_no,amount,reason,Refund card\no1,3,shipping,6222021234567890128")
-	if !strings.Contains(page.html, `id="open"`) || strings.Contains(page.html, `value="ask"`) {
-		t.Error(page.html)
+	s := NewFormSite(t, OpenShop)
+	page := s.Session(apitest.Agent).Act(Root+"/several", "judge", "table", "order_no,amount,reason,Refund card\no1,3,shipping,6222021234567890128")
+	if !strings.Contains(page.HTML, `id="open"`) || strings.Contains(page.HTML, `value="ask"`) {
+		t.Error(page.HTML)
 	}
 }
 
 func TestPayShowsARefundInProgress(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, openShop)
-	s.must(nil, s.platform().PutOrder(t.Context(), "back", types.OrderFacts{State: "refund_open", Customer: "lily", Total: apitest.CNY("80.00")}))
-	agent := s.session(apitest.Agent)
-	agent.get(Root+"/pay?order=back").has(t, `id="refund-open"`, `value="ask"`)
-	agent.get(Root+"/pay?order=o1").lacks(t, `id="refund-open"`)
+	s := NewFormSite(t, OpenShop)
+	s.Must(nil, s.Platform().PutOrder(t.Context(), "back", types.OrderFacts{State: "refund_open", Customer: "lily", Total: apitest.CNY("80.00")}))
+	agent := s.Session(apitest.Agent)
+	agent.Get(Root+"/pay?order=back").Has(t, `id="refund-open"`, `value="ask"`)
+	agent.Get(Root+"/pay?order=o1").Lacks(t, `id="refund-open"`)
 	answer, err := s.As(apitest.Agent).Merchant("m1").CheckPayout(t.Context(), types.PayoutRequest{OrderNo: "back", Money: apitest.CNY("5.00"), Reason: "shipping"})
 	if err != nil || !answer.RefundOpen {
 		t.Errorf("%+v, %v", answer, err)
@@ -66,28 +66,28 @@ func TestPayShowsARefundInProgress(t *testing.T) {
 
 func TestApproverSeesARefundThatBeganLater(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, openShop)
+	s := NewFormSite(t, OpenShop)
 	asked, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("150.00"), Reason: "quality"})
-	s.must(nil, err)
-	owner, notice := s.session(apitest.Owner), english("order.refund_open")
+	s.Must(nil, err)
+	owner, notice := s.Session(apitest.Owner), English("order.refund_open")
 	pages := []string{Root + "/records/" + asked.Value.PayoutNo, Root + "/todo"}
 	for _, page := range pages {
-		owner.get(page).lacks(t, notice)
+		owner.Get(page).Lacks(t, notice)
 	}
-	s.must(nil, s.platform().PutOrder(t.Context(), "o1", types.OrderFacts{State: "refund_open", Customer: "buyer-o1", Total: apitest.CNY("300.00")}))
+	s.Must(nil, s.Platform().PutOrder(t.Context(), "o1", types.OrderFacts{State: "refund_open", Customer: "buyer-o1", Total: apitest.CNY("300.00")}))
 	for _, page := range pages {
-		owner.get(page).has(t, notice)
+		owner.Get(page).Has(t, notice)
 	}
 }
 
 func TestBatchPreviewNamesAnUnpaidPayout(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.returned("o1", "15.00", "quality")
+	s := NewSite(t)
+	no := s.Returned("o1", "15.00", "quality")
 	for row, named := range map[string]bool{"o1,14,shipping": true, "o1,15,quality": false, "o2,14,shipping": false} {
-		preview := s.upToDate(apitest.Agent).act(Root+"/several", "judge", "table", row)
-		preview.has(t, `name="tick"`)
-		if strings.Contains(preview.html, english("several.unpaid", "payouts", no)) != named {
+		preview := s.UpToDate(apitest.Agent).Act(Root+"/several", "judge", "table", row)
+		preview.Has(t, `name="tick"`)
+		if strings.Contains(preview.HTML, English("several.unpaid", "payouts", no)) != named {
 			t.Errorf("%s: named is not %t", row, named)
 		}
 	}
@@ -100,11 +100,11 @@ func TestBatchPreviewNamesAnUnpaidPayout(t *testing.T) {
 
 func TestBatchNamesTheRowsThatItSkips(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	const table = "o1,14,shipping\no1,13,shipping"
-	b := s.upToDate(apitest.Agent)
-	preview := b.act(Root+"/several", "judge", "table", table)
-	preview.has(t, "may repeat line 1")
-	progress := b.pressOn(preview, "ask")
-	progress.has(t, `id="skipped"`, `/console/pay?order=o1`)
+	b := s.UpToDate(apitest.Agent)
+	preview := b.Act(Root+"/several", "judge", "table", table)
+	preview.Has(t, "may repeat line 1")
+	progress := b.PressOn(preview, "ask")
+	progress.Has(t, `id="skipped"`, `/console/pay?order=o1`)
 }

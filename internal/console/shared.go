@@ -1,4 +1,4 @@
 package console
 
-// sharedTemplates has the parts of pages that several screens show.
-var sharedTemplates = templateFiles
+// SharedTemplates has the parts of pages that several screens show.
+var SharedTemplates = TemplateFiles

@@ -5,40 +5,41 @@ import "slices"
 // The owner of a ledger's only shop needs nothing that is for a marketplace, and seldom what is for a developer.
 // Those pages keep their addresses, and get their tabs back with a second merchant.
 
-// isSingleShop reports whether the person administers the ledger, and owns its only shop.
-func (v *visit) isSingleShop() bool { return v.administrator != nil && v.oneShop() }
+// IsSingleShop reports whether the person administers the ledger, and owns its only shop.
+func (v *Visit) IsSingleShop() bool { return v.Administrator != nil && v.OneShop() }
 
-// developerPages are in one fold of a single shop's Settings.
-var developerPages = []string{"tokens", "webhooks", "access"}
+// DeveloperPages are in one fold of a single shop's Settings.
+var DeveloperPages = []string{"tokens", "webhooks", "access"}
 
-// developerQuery makes Team and Health show their parts for developers in a single shop.
-const developerQuery = "developer"
+// DeveloperQuery makes Team and Health show their parts for developers in a single shop.
+const DeveloperQuery = "developer"
 
-func (v *visit) showsDeveloperParts() bool {
-	return !v.isSingleShop() || v.URL.Query().Has(developerQuery)
+// ShowsDeveloperParts is false in a single shop, unless the address asks for them.
+func (v *Visit) ShowsDeveloperParts() bool {
+	return !v.IsSingleShop() || v.URL.Query().Has(DeveloperQuery)
 }
 
 // hasNoTab reports whether a single shop's owner reaches a page only by a link, where it is needed.
-func (v *visit) hasNoTab(p *page) bool {
-	if !v.isSingleShop() || p.name == v.page.name {
+func (v *Visit) hasNoTab(p *Page) bool {
+	if !v.IsSingleShop() || p.Name == v.Page.Name {
 		return false
 	}
-	if p.name == "setup" {
-		return !v.setupUnfinished()
+	if p.Name == "setup" {
+		return !v.SetupUnfinished()
 	}
-	return slices.Contains(developerPages, p.name) || slices.Contains([]string{"people", "platform", "notifications"}, p.name)
+	return slices.Contains(DeveloperPages, p.Name) || slices.Contains([]string{"people", "platform", "notifications"}, p.Name)
 }
 
 // developerEntries is empty unless the person has a single shop.
-func developerEntries(v *visit) (all []entry) {
-	if !v.isSingleShop() {
+func developerEntries(v *Visit) (all []Entry) {
+	if !v.IsSingleShop() {
 		return nil
 	}
-	for _, p := range v.openPages(developerPages...) {
-		all = append(all, entry{Words: v.say(p.name + ".title"), Href: Root + p.path})
+	for _, p := range v.OpenPages(DeveloperPages...) {
+		all = append(all, Entry{Words: v.Say(p.Name + ".title"), Href: Root + p.Path})
 	}
 	return append(all,
-		entry{Words: v.say("team.automated.add"), Href: Root + "/team?" + developerQuery + "=yes#automated"},
-		entry{Words: v.say("health.views"), Href: Root + "/platform/health?" + developerQuery + "=yes#views"},
+		Entry{Words: v.Say("team.automated.add"), Href: Root + "/team?" + DeveloperQuery + "=yes#automated"},
+		Entry{Words: v.Say("health.views"), Href: Root + "/platform/health?" + DeveloperQuery + "=yes#views"},
 	)
 }

@@ -9,33 +9,33 @@ import (
 
 func TestAgentIsCalledByHerAccount(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
-	boss := s.ownerLogin()
-	amy, _ := s.join(s.shownText(boss.post(Root+"/team/amy", "do", "invite"), "link"), "xiaolan")
-	page := amy.act(Root+"/pay", "ask", "order", "o1", "amount", "3.00", "reason", "shipping")
-	amy.expect(page, Root+"/records/P", "¥3.00")
-	page.has(t, "<span>amy<small>")
-	page.lacks(t, "xiaolan")
+	s := &FormSite{Site: NewSite(t)}
+	boss := s.OwnerLogin()
+	amy, _ := s.Join(s.ShownText(boss.Post(Root+"/team/amy", "do", "invite"), "link"), "xiaolan")
+	page := amy.Act(Root+"/pay", "ask", "order", "o1", "amount", "3.00", "reason", "shipping")
+	amy.Expect(page, Root+"/records/P", "¥3.00")
+	page.Has(t, "<span>amy<small>")
+	page.Lacks(t, "xiaolan")
 
-	replay := boss.get(page.at + "/replay")
-	replay.has(t, "amy (agent)", "agent amy, as login xiaolan", "<span>wang<small>")
-	replay.lacks(t, "xiaolan (agent)")
-	s.session(apitest.Auditor).get(page.at+"/replay?merchant=m1").has(t, "xiaolan (agent)")
+	replay := boss.Get(page.At + "/replay")
+	replay.Has(t, "amy (agent)", "agent amy, as login xiaolan", "<span>wang<small>")
+	replay.Lacks(t, "xiaolan (agent)")
+	s.Session(apitest.Auditor).Get(page.At+"/replay?merchant=m1").Has(t, "xiaolan (agent)")
 }
 
 func TestStatementsCauseIsInWords(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.pay("o1", "14.10")
-	b := s.upToDate(apitest.Finance)
-	file := "reference,outcome,amount,settled_at,code\n" + no + ",returned,14.10," + s.today() + ",name_mismatch\n"
-	preview := b.upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
-	imported := b.pressOn(preview, "import")
-	replay := s.upToDate(apitest.Owner).get(payoutAddress(no) + "/replay")
-	for _, page := range []shown{preview, imported, replay} {
-		text := staffText(readDocument(t, page).root)
+	s := NewSite(t)
+	no := s.Pay("o1", "14.10")
+	b := s.UpToDate(apitest.Finance)
+	file := "reference,outcome,amount,settled_at,code\n" + no + ",returned,14.10," + s.Today() + ",name_mismatch\n"
+	preview := b.Upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
+	imported := b.PressOn(preview, "import")
+	replay := s.UpToDate(apitest.Owner).Get(PayoutAddress(no) + "/replay")
+	for _, page := range []Shown{preview, imported, replay} {
+		text := StaffText(ReadDocument(t, page).Root)
 		if strings.Contains(text, "name_mismatch") || !strings.Contains(text, "the name is not the account holder") {
-			t.Errorf("%s says: %s", page.at, text)
+			t.Errorf("%s says: %s", page.At, text)
 		}
 	}
 }

@@ -23,11 +23,12 @@ import (
 // cookie of its own, encrypted under the login's token. The address has only its ID, which is a
 // hash of its form's key and a random part. A step that does not fit is in the StepStore, under a
 // further key that only its cookie has.
-const stepParameter, stepCookie = "step", "amends_step_"
+const StepParameter, StepCookie = "step", "amends_step_"
 
+// Limits of steps.
 const (
-	// stepLife covers a talk with the customer in the middle of a payout.
-	stepLife = 30 * time.Minute
+	// StepLife covers a talk with the customer in the middle of a payout.
+	StepLife = 30 * time.Minute
 	// stepsRoom is what the token and all steps may take together: proxies refuse a header of 8 KB.
 	stepsRoom = 7_000
 )
@@ -42,13 +43,13 @@ type sealedStep struct {
 	Secret string `json:",omitempty"`
 }
 
-// withoutStep returns the request for the page itself, and the ID of the step that its address named.
-func withoutStep(r *http.Request) (*http.Request, string) {
-	id := r.URL.Query().Get(stepParameter)
+// WithoutStep returns the request for the page itself, and the ID of the step that its address named.
+func WithoutStep(r *http.Request) (*http.Request, string) {
+	id := r.URL.Query().Get(StepParameter)
 	if id == "" {
 		return r, ""
 	}
-	parts := slices.DeleteFunc(strings.Split(r.URL.RawQuery, "&"), func(part string) bool { return strings.HasPrefix(part, stepParameter+"=") })
+	parts := slices.DeleteFunc(strings.Split(r.URL.RawQuery, "&"), func(part string) bool { return strings.HasPrefix(part, StepParameter+"=") })
 	r = r.Clone(r.Context())
 	r.URL.RawQuery = strings.Join(parts, "&")
 	return r, id
@@ -97,8 +98,8 @@ func openStep(r *http.Request, id, secret string, sealed []byte) *sealedStep {
 }
 
 // stepValue returns the value of a step's cookie, and stores the step if it needs more than room.
-func stepValue(v *visit, path, id string, s *keptStep, room int) (string, error) {
-	content := sealedStep{Step: s, Until: v.c.now().Add(stepLife)}
+func stepValue(v *Visit, path, id string, s *keptStep, room int) (string, error) {
+	content := sealedStep{Step: s, Until: v.Console.Now().Add(StepLife)}
 	inCookie := func() (string, error) {
 		sealed, err := content.seal(v.Request, path, id, "")
 		value := base64.RawURLEncoding.EncodeToString(sealed)
@@ -118,8 +119,8 @@ func stepValue(v *visit, path, id string, s *keptStep, room int) (string, error)
 		return "", err
 	}
 	content.Step = s.withoutEntries(v)
-	if err := v.c.o.Steps.Put(v.Context(), id, whole, stepLife); err != nil {
-		v.c.o.Log.WarnContext(v.Context(), "console: cannot store a step", "page", v.page.name, "error", err)
+	if err := v.Console.Options.Steps.Put(v.Context(), id, whole, StepLife); err != nil {
+		v.Console.Options.Log.WarnContext(v.Context(), "console: cannot store a step", "page", v.Page.Name, "error", err)
 	} else {
 		content.Secret = secret
 	}
@@ -127,29 +128,29 @@ func stepValue(v *visit, path, id string, s *keptStep, room int) (string, error)
 }
 
 // writeStep gives the browser a step of the page at an address, and adds its ID to that address.
-func (v *visit) writeStep(to *url.URL, s *keptStep) error {
+func (v *Visit) writeStep(to *url.URL, s *keptStep) error {
 	if loginToken(v.Request) == "" {
 		return errNoRoom
 	}
-	room := stepsRoom - len(loginToken(v.Request)) - len(tokenOf(v.Request))
-	id := hashOf(s.Key) + rand.Text()[:8]
-	value, err := stepValue(v, to.Path, id, s, min(room, cookieRoom))
+	room := stepsRoom - len(loginToken(v.Request)) - len(TokenOf(v.Request))
+	id := HashOf(s.Key) + rand.Text()[:8]
+	value, err := stepValue(v, to.Path, id, s, min(room, CookieRoom))
 	if err != nil {
 		return err
 	}
-	k := cookie(v.Request, stepCookie+id, value)
+	k := Cookie(v.Request, StepCookie+id, value)
 	room -= len(k.Name) + len(k.Value)
 	for _, old := range slices.Backward(stepCookies(v.Request)) { // browsers send the oldest first
 		if v.droppedSteps[old.Name] {
 			continue
 		}
 		if room -= len(old.Name) + len(old.Value); room < 0 {
-			dropCookie(v.w, v.Request, old.Name)
+			dropCookie(v.Writer, v.Request, old.Name)
 		}
 	}
-	k.MaxAge = int(stepLife / time.Second)
-	http.SetCookie(v.w, k)
-	to.RawQuery = strings.TrimPrefix(to.RawQuery+"&"+stepParameter+"="+id, "&")
+	k.MaxAge = int(StepLife / time.Second)
+	http.SetCookie(v.Writer, k)
+	to.RawQuery = strings.TrimPrefix(to.RawQuery+"&"+StepParameter+"="+id, "&")
 	return nil
 }
 
@@ -158,21 +159,21 @@ const maxStepForm = 64 << 10
 
 // readStep returns nil unless the browser has this step for this page and login, and it has not expired.
 func (c *Console) readStep(r *http.Request, id string) *keptStep {
-	k, err := cookieOf(r, stepCookie+id)
+	k, err := CookieOf(r, StepCookie+id)
 	if err != nil || loginToken(r) == "" {
 		return nil
 	}
 	sealed, _ := base64.RawURLEncoding.DecodeString(k.Value) // what is damaged does not open
 	content := openStep(r, id, "", sealed)
-	if content == nil || c.now().After(content.Until) {
+	if content == nil || c.Now().After(content.Until) {
 		return nil
 	}
 	if content.Secret == "" {
 		return content.Step
 	}
-	stored, err := c.o.Steps.Get(r.Context(), id)
+	stored, err := c.Options.Steps.Get(r.Context(), id)
 	if err != nil {
-		c.o.Log.WarnContext(r.Context(), "console: cannot read a step", "path", r.URL.Path, "error", err)
+		c.Options.Log.WarnContext(r.Context(), "console: cannot read a step", "path", r.URL.Path, "error", err)
 	}
 	return cmp.Or(openStep(r, id, content.Secret, stored), content).Step
 }
@@ -181,27 +182,27 @@ func (c *Console) readStep(r *http.Request, id string) *keptStep {
 func stepCookies(r *http.Request) []*http.Cookie {
 	return slices.DeleteFunc(r.Cookies(), func(k *http.Cookie) bool {
 		name, _, _ := strings.Cut(k.Name, "-")
-		return !strings.HasPrefix(name, stepCookie) || k.Name != cookieName(r, name)
+		return !strings.HasPrefix(name, StepCookie) || k.Name != cookieName(r, name)
 	})
 }
 
 func dropCookie(w http.ResponseWriter, r *http.Request, wholeName string) {
-	k := cookie(r, "", "")
+	k := Cookie(r, "", "")
 	k.Name, k.MaxAge = wholeName, -1
 	http.SetCookie(w, k)
 }
 
 // dropSentSteps ends the steps that led to the submitted form, once it is answered. Back then shows
 // the page as it is now, and not a question about a payout that has been made.
-func (v *visit) dropSentSteps() {
+func (v *Visit) dropSentSteps() {
 	if v.Method != http.MethodPost || !usesSteps(v.Request) {
 		return
 	}
 	v.droppedSteps = map[string]bool{}
 	for _, k := range stepCookies(v.Request) {
-		if strings.HasPrefix(k.Name, stepCookie+hashOf(v.PostFormValue("key"))) || k.Name == cookieName(v.Request, stepCookie+v.stepID) {
+		if strings.HasPrefix(k.Name, StepCookie+HashOf(v.PostFormValue("key"))) || k.Name == cookieName(v.Request, StepCookie+v.stepID) {
 			v.droppedSteps[k.Name] = true
-			dropCookie(v.w, v.Request, k.Name)
+			dropCookie(v.Writer, v.Request, k.Name)
 		}
 	}
 }

@@ -12,15 +12,15 @@ import (
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
 )
 
-// largePhoto cannot be compressed into a cookie.
-func largePhoto() []byte {
+// LargePhoto cannot be compressed into a cookie.
+func LargePhoto() []byte {
 	noise := make([]byte, 200<<10)
 	_, _ = rand.Read(noise) // it never fails
-	return append(pngFile(1), noise...)
+	return append(PngFile(1), noise...)
 }
 
-// longBatch cannot be compressed into a cookie either. Only its row for o1 can be paid.
-func longBatch() string {
+// LongBatch cannot be compressed into a cookie either. Only its row for o1 can be paid.
+func LongBatch() string {
 	table := "order_no,amount,reason\no1,6.66,shipping\n"
 	for range 300 {
 		table += rand.Text() + ",1.00,shipping\n"
@@ -31,24 +31,24 @@ func longBatch() string {
 func TestLargeAnswersAreSteps(t *testing.T) {
 	t.Parallel()
 	s := newCoveredShop(t)
-	s.wang.wantStep(t, s.wang.chooseBatch(longBatch()), "¥6.66", `value="ask"`)
+	s.Wang.WantStep(t, s.Wang.ChooseBatch(LongBatch()), "¥6.66", `value="ask"`)
 
-	mistyped := s.amy.wantStep(t, s.amy.payWithPhoto("8o", largePhoto()), `id="e-amount"`, "broken lid.png")
-	asked := s.amy.wantStep(t, s.amy.pressOn(mistyped, "ask", "amount", "8"), "¥8.00", `name="confirmation"`)
-	s.logIn("amy").get(asked.address()).lacks(t, `name="confirmation"`)
-	s.amy.confirmed(asked).has(t, `data-kind="upload"`, "broken lid.png")
-	s.amy.get(asked.address()).lacks(t, `name="confirmation"`)
-	s.amy.confirmed(asked)
-	if n := s.countPayouts("o1"); n != 1 {
+	mistyped := s.Amy.WantStep(t, s.Amy.PayWithPhoto("8o", LargePhoto()), `id="e-amount"`, "broken lid.png")
+	asked := s.Amy.WantStep(t, s.Amy.PressOn(mistyped, "ask", "amount", "8"), "¥8.00", `name="confirmation"`)
+	s.LogIn("amy").Get(asked.Address()).Lacks(t, `name="confirmation"`)
+	s.Amy.Confirmed(asked).Has(t, `data-kind="upload"`, "broken lid.png")
+	s.Amy.Get(asked.Address()).Lacks(t, `name="confirmation"`)
+	s.Amy.Confirmed(asked)
+	if n := s.CountPayouts("o1"); n != 1 {
 		t.Errorf("confirming twice made %d payouts", n)
 	}
 }
 
 func TestOversizedFormLeadsToAStep(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	page := s.amy.post(Root+"/pay?order=o1", "do", "ask", keptPhotoField, strings.Repeat("A", maxForm))
-	s.amy.wantStep(t, page, english("problem.form.large", "size", megabytes(maxUpload)), `name="amount"`)
+	s := NewClearingSite(t)
+	page := s.Amy.Post(Root+"/pay?order=o1", "do", "ask", "kept_photo", strings.Repeat("A", MaxForm))
+	s.Amy.WantStep(t, page, English("problem.form.large", "size", Megabytes(MaxUpload)), `name="amount"`)
 }
 
 // losingSteps keeps nothing.
@@ -61,14 +61,14 @@ func TestLostStepReturnsToItsForm(t *testing.T) {
 	t.Parallel()
 	s, down := newCoveredShop(t), errors.New("the database is down")
 	for _, store := range []losingSteps{{}, {onPut: down}, {onGet: down}} {
-		for _, c := range s.consoles {
-			c.o.Steps = store
+		for _, c := range s.Consoles {
+			c.Options.Steps = store
 		}
-		lost := english("problem.step_lost")
-		s.amy.wantStep(t, s.amy.payWithPhoto("8", largePhoto()).hasStatus(t, http.StatusGone), lost, `name="amount"`, `value="o1"`)
-		s.wang.wantStep(t, s.wang.chooseBatch(longBatch()), lost, `name="table"`)
+		lost := English("problem.step_lost")
+		s.Amy.WantStep(t, s.Amy.PayWithPhoto("8", LargePhoto()).HasStatus(t, http.StatusGone), lost, `name="amount"`, `value="o1"`)
+		s.Wang.WantStep(t, s.Wang.ChooseBatch(LongBatch()), lost, `name="table"`)
 	}
-	if n := s.countPayouts("o1"); n != 0 {
+	if n := s.CountPayouts("o1"); n != 0 {
 		t.Errorf("the lost steps made %d payouts", n)
 	}
 }
@@ -79,7 +79,7 @@ func TestMemoryStepsAreLimited(t *testing.T) {
 	m, half := &memorySteps{now: func() time.Time { return now }}, make([]byte, StepStoreRoom/2)
 	put := func(id string, content []byte, want string) {
 		t.Helper()
-		_ = m.Put(t.Context(), id, content, stepLife) // it never fails
+		_ = m.Put(t.Context(), id, content, StepLife) // it never fails
 		var got []string
 		for _, s := range m.steps {
 			got = append(got, s.id)
@@ -91,6 +91,6 @@ func TestMemoryStepsAreLimited(t *testing.T) {
 	put("a", half, "a")
 	put("b", half, "a b")
 	put("c", half[:1], "b c")
-	now = now.Add(stepLife)
+	now = now.Add(StepLife)
 	put("d", half[:1], "d")
 }

@@ -15,33 +15,33 @@ import (
 )
 
 // enrolFactor returns the next valid code of a new authenticator app.
-func enrolFactor(s *clearingSite, owner client.Merchant) string {
-	enrolment, err := owner.EnrolSecondFactor(s.t.Context(), types.SecondFactorEnrol{})
-	s.must(nil, err)
+func enrolFactor(s *ClearingSite, owner client.Merchant) string {
+	enrolment, err := owner.EnrolSecondFactor(s.T.Context(), types.SecondFactorEnrol{})
+	s.Must(nil, err)
 	secret, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(enrolment.Secret)
-	s.must(nil, err)
-	s.must(owner.ConfirmSecondFactor(s.t.Context(), totp.Code(secret, clocktest.Now())))
+	s.Must(nil, err)
+	s.Must(owner.ConfirmSecondFactor(s.T.Context(), totp.Code(secret, clocktest.Now())))
 	return totp.Code(secret, clocktest.Now().Add(30*time.Second)) // each code is valid once
 }
 
-func proveFactor(s *clearingSite, t *testing.T, asked shown, code string) {
-	forms := readDocument(t, asked.hasStatus(t, http.StatusForbidden)).forms
-	f := forms[slices.IndexFunc(forms, func(f *htmlForm) bool { return strings.HasPrefix(f.to, Root+"/step-up") })]
-	s.wang.submit(f, with(f.filled(), factorField, code))
+func proveFactor(s *ClearingSite, t *testing.T, asked Shown, code string) {
+	forms := ReadDocument(t, asked.HasStatus(t, http.StatusForbidden)).Forms
+	f := forms[slices.IndexFunc(forms, func(f *HtmlForm) bool { return strings.HasPrefix(f.To, Root+"/step-up") })]
+	s.Wang.Submit(f, With(f.Filled(), FactorField, code))
 }
 
 func TestOneCodeOpensTheShopsOfItsAuthenticator(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	addOwnShop(s, "m2")
 	addOwnShop(s, "m3")
-	code := enrolFactor(s, s.owner())
+	code := enrolFactor(s, s.Owner())
 	enrolFactor(s, s.As("owner:m3:other").Merchant("m3"))
-	addAgent := func(shop string) shown {
-		return s.wang.post(Root+"/team", "merchant", shop, "key", client.NewKey(), "do", "add", "id", "zoe", "phone", "+8613900139007", "pays", "yes", "per_payout", "20")
+	addAgent := func(shop string) Shown {
+		return s.Wang.Post(Root+"/team", "merchant", shop, "key", client.NewKey(), "do", "add", "id", "zoe", "phone", "+8613900139007", "pays", "yes", "per_payout", "20")
 	}
 
 	proveFactor(s, t, addAgent("m1"), code)
-	addAgent("m2").hasStatus(t, http.StatusOK)
-	addAgent("m3").hasStatus(t, http.StatusForbidden).has(t, factorField)
+	addAgent("m2").HasStatus(t, http.StatusOK)
+	addAgent("m3").HasStatus(t, http.StatusForbidden).Has(t, FactorField)
 }

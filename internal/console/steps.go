@@ -21,11 +21,11 @@ type keptStep struct {
 	Key  string // of the step's own form
 
 	// With neither of these, the step is the form's own page again.
-	Confirm *confirmation `json:",omitempty"`
+	Confirm *Confirmation `json:",omitempty"`
 	Factor  bool          `json:",omitempty"`
 
 	Status  int
-	Problem *problemBox `json:",omitempty"`
+	Problem *ProblemBox `json:",omitempty"`
 	Invalid []keptError `json:",omitempty"`
 }
 
@@ -46,17 +46,17 @@ const refreshHeader = "Amends-Refresh"
 
 // usesSteps reports whether the request is for a page in the browser's history.
 func usesSteps(r *http.Request) bool {
-	return r.Header.Get(refreshHeader) == "" && r.Header.Get(panelHeader) == ""
+	return r.Header.Get(refreshHeader) == "" && r.Header.Get(PanelHeader) == ""
 }
 
 // resumeStep takes the step out of the request's address. A GET of a step that the browser still has
 // becomes the form that led to it. Any other request is for the page itself, as it is now.
-func (v *visit) resumeStep() {
-	v.Request, v.stepID = withoutStep(v.Request)
+func (v *Visit) resumeStep() {
+	v.Request, v.stepID = WithoutStep(v.Request)
 	if v.Method == http.MethodPost || !usesSteps(v.Request) {
 		return
 	}
-	if v.kept = v.c.readStep(v.Request, v.stepID); v.kept == nil {
+	if v.kept = v.Console.readStep(v.Request, v.stepID); v.kept == nil {
 		return
 	}
 	values, _ := url.ParseQuery(v.kept.Form) // goToStep has encoded it
@@ -65,9 +65,9 @@ func (v *visit) resumeStep() {
 }
 
 // showStep is answer for a step. It never calls the page's post.
-func (v *visit) showStep() {
+func (v *Visit) showStep() {
 	s := v.kept
-	v.newForm().Key = s.Key
+	v.NewForm().Key = s.Key
 	switch {
 	case s.Confirm != nil:
 		v.showConfirmation(s.Confirm)
@@ -76,30 +76,30 @@ func (v *visit) showStep() {
 		v.showFactor(nil)
 		return
 	}
-	show := v.page.get
-	if v.page.again != nil && !v.wentBack() {
-		show = v.page.again
+	show := v.Page.Get
+	if v.Page.Again != nil && !v.WentBack() {
+		show = v.Page.Again
 	}
 	view, err := show(v)
-	if to, ok := view.(redirect); ok && err == nil {
-		http.Redirect(v.w, v.Request, withMerchant(string(to), v.pinnedMerchant()), http.StatusSeeOther)
+	if to, ok := view.(Redirect); ok && err == nil {
+		http.Redirect(v.Writer, v.Request, WithMerchant(string(to), v.PinnedMerchant()), http.StatusSeeOther)
 		return
 	}
 	isShown := err == nil || !isNil(view)
 	switch {
-	case v.elsewhere(err), !isShown && s.Problem == nil:
+	case v.Elsewhere(err), !isShown && s.Problem == nil:
 		v.fail(err)
 	case s.Problem == nil:
-		v.show(statusOf(err), v.page.name, view, err)
+		v.Show(StatusOf(err), v.Page.Name, view, err)
 	case isShown:
-		v.show(s.Status, v.page.name, view, nil)
+		v.Show(s.Status, v.Page.Name, view, nil)
 	default: // what became of the form matters more than why its page fails
-		v.show(s.Status, "nothing", nil, nil)
+		v.Show(s.Status, "nothing", nil, nil)
 	}
 }
 
 // tell adds the step's error, if any, to its page.
-func (s *keptStep) tell(v *visit, screen *screenView) {
+func (s *keptStep) tell(v *Visit, screen *ScreenView) {
 	if s == nil || s.Problem == nil {
 		return
 	}
@@ -107,35 +107,35 @@ func (s *keptStep) tell(v *visit, screen *screenView) {
 	if s.Invalid == nil {
 		return
 	}
-	screen.invalid = &formErrors{method: v.Method, values: v.Form}
+	screen.invalid = &FormErrors{Method: v.Method, Values: v.Form}
 	for _, e := range s.Invalid {
-		screen.invalid.errors = append(screen.invalid.errors, fieldError{e.Names, e.Typed, e.Text})
+		screen.invalid.Errors = append(screen.invalid.Errors, FieldError{Names: e.Names, Typed: e.Typed, Text: e.Text})
 	}
 }
 
 // keepAnswer makes a step of a form's own page, if that is on the way to a payout. An answer with
 // neither an error nor a preview shows something only once, such as a claim link.
-func (v *visit) keepAnswer(err error) bool {
-	if v.Method != http.MethodPost || payingActions[v.page.name] == nil || isPreparing(err) {
+func (v *Visit) keepAnswer(err error) bool {
+	if v.Method != http.MethodPost || payingActions[v.Page.Name] == nil || IsPreparing(err) {
 		return false
 	}
-	fields, isPreview := v.keptFields("code"), v.page.again != nil
-	isKnown := slices.Contains(v.page.actions, v.action())
-	if v.ContentLength > maxForm { // no field could be read, so only the address names the order
+	fields, isPreview := v.keptFields("code"), v.Page.Again != nil
+	isKnown := slices.Contains(v.Page.Actions, v.Action())
+	if v.ContentLength > MaxForm { // no field could be read, so only the address names the order
 		fields, isKnown = url.Values{"order": v.URL.Query()["order"]}, true
 	}
-	if !isKnown || err == nil && !isPreview && !v.wentBack() {
+	if !isKnown || err == nil && !isPreview && !v.WentBack() {
 		return false
 	}
-	v.newForm()
+	v.NewForm()
 	v.keepKey(err)
-	return v.goToStep(v.address(), &keptStep{Key: v.form.Key, Status: statusOf(err)}, fields, err)
+	return v.goToStep(v.Address(), &keptStep{Key: v.form.Key, Status: StatusOf(err)}, fields, err)
 }
 
 // keptFields are the submitted fields that a step may keep.
-func (v *visit) keptFields(except ...string) url.Values {
+func (v *Visit) keptFields(except ...string) url.Values {
 	values := url.Values{}
-	for _, f := range v.carried(except...) {
+	for _, f := range v.Carried(except...) {
 		values.Add(f.Name, f.Value)
 	}
 	return values
@@ -143,14 +143,14 @@ func (v *visit) keptFields(except ...string) url.Values {
 
 // withoutEntries returns what is shown in place of a step whose content is gone: the empty form for the
 // same order. It keeps the key, and a failure of the service, after which the outcome may be unknown.
-func (s *keptStep) withoutEntries(v *visit) *keptStep {
+func (s *keptStep) withoutEntries(v *Visit) *keptStep {
 	fields := url.Values{}
 	for _, name := range []string{"merchant", "order"} {
 		if value := v.PostFormValue(name); value != "" && len(value) <= domain.MaxReferenceBytes {
 			fields.Set(name, value)
 		}
 	}
-	short := &keptStep{Form: fields.Encode(), Key: s.Key, Status: http.StatusGone, Problem: &problemBox{Title: v.say("problem.step_lost"), Detail: v.say("problem.step_lost.detail")}}
+	short := &keptStep{Form: fields.Encode(), Key: s.Key, Status: http.StatusGone, Problem: &ProblemBox{Title: v.Say("problem.step_lost"), Detail: v.Say("problem.step_lost.detail")}}
 	if s.Status >= http.StatusInternalServerError && s.Problem != nil {
 		short.Status, short.Problem = s.Status, s.Problem
 	}
@@ -159,15 +159,15 @@ func (s *keptStep) withoutEntries(v *visit) *keptStep {
 
 // goToStep redirects to a step of the page at an address. It reports false, and has not answered, if
 // the step cannot be kept.
-func (v *visit) goToStep(address string, s *keptStep, fields url.Values, err error) bool {
+func (v *Visit) goToStep(address string, s *keptStep, fields url.Values, err error) bool {
 	if v.kept != nil || !usesSteps(v.Request) {
 		return false
 	}
 	s.Form, s.Key = fields.Encode(), cmp.Or(s.Key, fields.Get("key"), v.newKey())
 	if err != nil {
-		s.Problem = v.problem(err)
+		s.Problem = v.Problem(err)
 		for _, e := range v.fieldErrors(err) {
-			s.Invalid = append(s.Invalid, keptError{e.names, e.typed, e.text})
+			s.Invalid = append(s.Invalid, keptError{e.Names, e.Typed, e.Text})
 		}
 	}
 	to, err := url.Parse(address)
@@ -176,10 +176,10 @@ func (v *visit) goToStep(address string, s *keptStep, fields url.Values, err err
 	}
 	if err != nil {
 		if !errors.Is(err, errNoRoom) {
-			v.c.o.Log.WarnContext(v.Context(), "console: cannot keep a form's answer", "page", v.page.name, "error", err)
+			v.Console.Options.Log.WarnContext(v.Context(), "console: cannot keep a form's answer", "page", v.Page.Name, "error", err)
 		}
 		return false
 	}
-	http.Redirect(v.w, v.Request, to.RequestURI(), http.StatusSeeOther)
+	http.Redirect(v.Writer, v.Request, to.RequestURI(), http.StatusSeeOther)
 	return true
 }

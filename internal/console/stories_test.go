@@ -12,82 +12,83 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 )
 
-// sees waits until a text is on the page.
-func (b *tab) sees(text string) {
-	b.t.Helper()
-	b.await(text, func() bool { return strings.Contains(ask[string](b, `document.body.innerText`), text) })
+// Sees waits until a text is on the page.
+func (b *Tab) Sees(text string) {
+	b.T.Helper()
+	b.Await(text, func() bool { return strings.Contains(Ask[string](b, `document.body.innerText`), text) })
 }
 
-// has waits until something is on the page. It comes by itself where there is a script;
+// Has waits until something is on the page. It comes by itself where there is a script;
 // without one people press the button for a reload.
-func (b *tab) has(selector string) {
-	b.t.Helper()
-	b.await(selector, func() bool {
-		there := ask[bool](b, `!!document.querySelector('`+selector+`')`)
-		if !there && !b.look.script {
-			b.run(chromedp.Reload())
+func (b *Tab) Has(selector string) {
+	b.T.Helper()
+	b.Await(selector, func() bool {
+		there := Ask[bool](b, `!!document.querySelector('`+selector+`')`)
+		if !there && !b.Look.Script {
+			b.Run(chromedp.Reload())
 		}
 		return there
 	})
 }
 
-func (b *tab) await(what string, there func() bool) {
-	b.t.Helper()
+// Await waits for a condition, and logs the page if it never holds.
+func (b *Tab) Await(what string, there func() bool) {
+	b.T.Helper()
 	came := false
 	defer func() {
 		if !came {
-			b.picture("failed")
-			b.t.Logf("the page shows\n%s", ask[string](b, `document.body.innerText`))
+			b.Picture("failed")
+			b.T.Logf("the page shows\n%s", Ask[string](b, `document.body.innerText`))
 		}
 	}()
-	poll.Until(b.t, what, there)
+	poll.Until(b.T, what, there)
 	came = true
 }
 
-// choose clicks something that leads nowhere.
-func (b *tab) choose(selector string) {
-	b.t.Helper()
-	b.awaitVisible(selector)
-	b.run(click(selector))
+// Choose clicks something that leads nowhere.
+func (b *Tab) Choose(selector string) {
+	b.T.Helper()
+	b.AwaitVisible(selector)
+	b.Run(Click(selector))
 }
 
-// payoutNo is the one whose page is open.
-func (b *tab) payoutNo() string {
-	b.t.Helper()
-	at := ask[string](b, `location.pathname`)
+// PayoutNo is the one whose page is open.
+func (b *Tab) PayoutNo() string {
+	b.T.Helper()
+	at := Ask[string](b, `location.pathname`)
 	return at[strings.LastIndex(at, "/")+1:]
 }
 
-// confirm reads the code of a payout and hands it in.
-func (b *tab) confirm(payout string) {
-	b.t.Helper()
+// Confirm reads the code of a payout and hands it in.
+func (b *Tab) Confirm(payout string) {
+	b.T.Helper()
 	code, err := b.s.Code(b, payout)
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
-	b.fill("code", code)
-	b.press(`button[value="confirm"]`)
+	b.Fill("code", code)
+	b.Press(`button[value="confirm"]`)
 }
 
 // An agent comes from the shop's order page, pays, types the code, and sees that it was
 // paid.
 func TestStoryPay(t *testing.T) {
-	c := newChrome(t, newSite(t))
-	for order, l := range map[string]look{"o1": {desk, "en", false, true}, "o2": {phone, "zh-Hans", true, false}} {
-		b := c.tab(l)
-		b.logIn(apitest.Agent)
-		b.open("/console/pay?order=" + order + "&entry=order_detail")
-		b.fill("amount", "12.3")
-		b.choose(`.chips label:nth-child(2)`)
-		if l.script {
-			b.has(".judged.yes") // while she types
+	c := NewChrome(t, NewSite(t))
+	for order, l := range map[string]Look{"o1": {Width: Desk, Lang: "en", Dark: false, Script: true}, "o2": {Width: Phone, Lang: "zh-Hans", Dark: true, Script: false}} {
+		b := c.Tab(l)
+		b.LogIn(apitest.Agent)
+		b.Open("/console/pay?order=" + order + "&entry=order_detail")
+		b.Fill("amount", "12.3")
+		b.Choose(`.chips label:nth-child(2)`)
+		if l.Script {
+			b.Has(".judged.yes") // while she types
 		}
-		b.sound("story-pay-1-asks")
-		b.press(`button[value="ask"]`)
-		b.sound("story-pay-2-code")
-		b.confirm(b.payoutNo())
-		b.has(".done")
-		b.sound("story-pay-3-paid")
+		b.Sound("story-pay-1-asks")
+		b.Press(`button[value="ask"]`)
+		b.Sound("story-pay-2-code")
+		b.Confirm(b.PayoutNo())
+		b.Has(".done")
+		b.Sound("story-pay-3-paid")
 	}
 }
 
@@ -98,59 +99,59 @@ func TestStoryApproval(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	c := newChrome(t, newSite(t))
+	c := NewChrome(t, NewSite(t))
 	for order, script := range map[string]bool{"o1": true, "o2": false} {
-		amy, boss := c.tab(look{phone, "zh-Hant", script, script}), c.tab(look{desk, "zh-Hans", !script, script})
-		amy.as("agent")
-		boss.as("owner")
-		boss.open("/console/todo")
-		amy.open("/console/pay?order=" + order)
-		amy.fill("amount", "150")
-		amy.choose(`.chips label`)
+		amy, boss := c.Tab(Look{Width: Phone, Lang: "zh-Hant", Dark: script, Script: script}), c.Tab(Look{Width: Desk, Lang: "zh-Hans", Dark: !script, Script: script})
+		amy.As("agent")
+		boss.As("owner")
+		boss.Open("/console/todo")
+		amy.Open("/console/pay?order=" + order)
+		amy.Fill("amount", "150")
+		amy.Choose(`.chips label`)
 		if !script {
-			amy.press(`button[value="check"]`)
+			amy.Press(`button[value="check"]`)
 		}
-		amy.has(".judged.wait")
-		amy.press(`button[value="ask"]`)
-		amy.sound("story-approval-1-waits")
-		task := `.task-rows a[href="/console/records/` + amy.payoutNo() + `"]`
-		boss.has(task) // nobody has touched the boss's screen, nor amy's phone below
-		boss.has("#menu .count")
-		boss.sound("story-approval-2-todo")
-		boss.press(task)
-		boss.fill("why", "a large parcel")
-		boss.sound("story-approval-3-decides")
-		boss.press(`button[value="approve"]`)
-		boss.sees("¥150.00")
-		boss.sound("story-approval-4-confirms")
-		boss.press(`button.main[name="confirmation"]`)
-		amy.has(`[name="code"]`)
-		amy.confirm(amy.payoutNo())
-		amy.has(".done")
-		boss.has(".done")
+		amy.Has(".judged.wait")
+		amy.Press(`button[value="ask"]`)
+		amy.Sound("story-approval-1-waits")
+		task := `.task-rows a[href="/console/records/` + amy.PayoutNo() + `"]`
+		boss.Has(task) // nobody has touched the boss's screen, nor amy's phone below
+		boss.Has("#menu .count")
+		boss.Sound("story-approval-2-todo")
+		boss.Press(task)
+		boss.Fill("why", "a large parcel")
+		boss.Sound("story-approval-3-decides")
+		boss.Press(`button[value="approve"]`)
+		boss.Sees("¥150.00")
+		boss.Sound("story-approval-4-confirms")
+		boss.Press(`button.main[name="confirmation"]`)
+		amy.Has(`[name="code"]`)
+		amy.Confirm(amy.PayoutNo())
+		amy.Has(".done")
+		boss.Has(".done")
 	}
 }
 
 // An amount above several limits gets one line beside its field, about the limit that refuses
 // it, and the form keeps what was typed.
 func TestStoryRefused(t *testing.T) {
-	c := newChrome(t, newSite(t))
-	for _, l := range []look{{desk, "zh-Hans", true, true}, {phone, "en", false, false}} {
-		b := c.tab(l)
-		b.as("agent")
-		b.open("/console/pay?order=o1")
-		b.fill("amount", "1,234.50")
-		b.choose(`.chips label`)
-		if !l.script {
-			b.press(`button[value="check"]`)
+	c := NewChrome(t, NewSite(t))
+	for _, l := range []Look{{Width: Desk, Lang: "zh-Hans", Dark: true, Script: true}, {Width: Phone, Lang: "en", Dark: false, Script: false}} {
+		b := c.Tab(l)
+		b.As("agent")
+		b.Open("/console/pay?order=o1")
+		b.Fill("amount", "1,234.50")
+		b.Choose(`.chips label`)
+		if !l.Script {
+			b.Press(`button[value="check"]`)
 		}
-		b.await("the judgement", func() bool { return ask[bool](b, `!!document.querySelector('.judged.no')`) })
-		b.press(`button[value="ask"]`)
-		b.sound("story-refused")
-		if got := ask[[]string](b, `[...document.querySelectorAll('.problem, .field:has([name=amount]) .error')].map((e) => e.innerText)`); len(got) != 1 || !strings.Contains(got[0], "300.00") {
+		b.Await("the judgement", func() bool { return Ask[bool](b, `!!document.querySelector('.judged.no')`) })
+		b.Press(`button[value="ask"]`)
+		b.Sound("story-refused")
+		if got := Ask[[]string](b, `[...document.querySelectorAll('.problem, .field:has([name=amount]) .error')].map((e) => e.innerText)`); len(got) != 1 || !strings.Contains(got[0], "300.00") {
 			t.Errorf("the errors are %q, want one about the order's 300.00", got)
 		}
-		if got := ask[string](b, `document.querySelector('[name=amount]').value`); got != "1,234.50" {
+		if got := Ask[string](b, `document.querySelector('[name=amount]').value`); got != "1,234.50" {
 			t.Errorf("the form has %q", got)
 		}
 	}
@@ -162,9 +163,9 @@ func TestStorySeveral(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	s := newSite(t)
-	c := newChrome(t, s)
-	for first, l := range map[string]look{"a": {desk, "en", false, true}, "b": {phone, "zh-Hant", true, false}} {
+	s := NewSite(t)
+	c := NewChrome(t, s)
+	for first, l := range map[string]Look{"a": {Width: Desk, Lang: "en", Dark: false, Script: true}, "b": {Width: Phone, Lang: "zh-Hant", Dark: true, Script: false}} {
 		table := "订单号,金额,打款原因\n"
 		for i := range 10 {
 			no := first + string(rune('0'+i))
@@ -173,25 +174,25 @@ func TestStorySeveral(t *testing.T) {
 			}
 			table += no + "," + string(rune('1'+i%9)) + ".5" + string(rune('0'+i)) + ",补运费\n"
 		}
-		b := c.tab(l)
-		b.as("agent")
-		b.open("/console/several")
-		b.fill("table", table+"none,3.00,other\n")
-		b.press(`button[value="judge"]`)
-		b.sound("story-several-1-judged")
-		if bad := ask[int](b, `document.querySelectorAll('tbody .badge.good').length`); bad != 10 {
+		b := c.Tab(l)
+		b.As("agent")
+		b.Open("/console/several")
+		b.Fill("table", table+"none,3.00,other\n")
+		b.Press(`button[value="judge"]`)
+		b.Sound("story-several-1-judged")
+		if bad := Ask[int](b, `document.querySelectorAll('tbody .badge.good').length`); bad != 10 {
 			t.Errorf("%d rows would be paid", bad)
 		}
-		b.press(`button[value="ask"]`)
-		b.sound("story-several-2-code")
-		b.confirm(ask[string](b, `document.querySelector('[name=payout]').value`))
-		b.has("tbody tr:last-child .badge.good")
-		b.await("all ten", func() bool {
-			if !l.script {
-				b.run(chromedp.Reload())
+		b.Press(`button[value="ask"]`)
+		b.Sound("story-several-2-code")
+		b.Confirm(Ask[string](b, `document.querySelector('[name=payout]').value`))
+		b.Has("tbody tr:last-child .badge.good")
+		b.Await("all ten", func() bool {
+			if !l.Script {
+				b.Run(chromedp.Reload())
 			}
-			return strings.Contains(ask[string](b, `document.body.innerText`), "10 / 10")
+			return strings.Contains(Ask[string](b, `document.body.innerText`), "10 / 10")
 		})
-		b.sound("story-several-3-paid")
+		b.Sound("story-several-3-paid")
 	}
 }

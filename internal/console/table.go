@@ -19,13 +19,13 @@ type keptTable struct {
 	Questions []sheetQuestion
 	Reasons   []reasonQuestion
 	IsRead    bool     // its rows could be read
-	Answered  []hidden // travel with the form while they cannot
+	Answered  []Hidden // travel with the form while they cannot
 
 	content     []byte
 	headerAdded bool            // the first line is the console's, not the user's
 	answers     *columns.Layout // without what is only detected
 	sheet       *importer.Sheet
-	lines       map[*importer.SheetLine]selectField // the questions about lines
+	lines       map[*importer.SheetLine]SelectField // the questions about lines
 }
 
 // line is the number of a line as the user sees it.
@@ -67,7 +67,7 @@ func asciiCommas(text string) string {
 type sheetReader func(*importer.Table, importer.Terms) (*importer.Sheet, error)
 
 // readTable reads a table with the form's answers. The error may be about those, and is then shown with the table.
-func (u *upload) readTable(v *visit, form importer.Form, content []byte, read sheetReader) (t *keptTable, err error) {
+func (u *upload) readTable(v *Visit, form importer.Form, content []byte, read sheetReader) (t *keptTable, err error) {
 	t = &keptTable{upload: u, content: content, sheet: &importer.Sheet{}}
 	u.wording = map[string]string{"fault.cell.payee": "several.account"}
 	if u.Content == "" {
@@ -75,7 +75,7 @@ func (u *upload) readTable(v *visit, form importer.Form, content []byte, read sh
 	}
 	in, err := u.read(v, form.WithOptional("reason"), t.content, func() { t.readAnswers(v, form) }) // a person may choose one for all rows
 	defer func() { err = errors.Join(err, in.Close()) }()
-	t.Answered = slices.DeleteFunc(v.carried(), func(f hidden) bool { return !isAnswerField(f.Name) && !strings.HasPrefix(f.Name, linePrefix) })
+	t.Answered = slices.DeleteFunc(v.Carried(), func(f Hidden) bool { return !isAnswerField(f.Name) && !strings.HasPrefix(f.Name, linePrefix) })
 	if u.Content == "" {
 		u.Options, u.Encoding = nil, nil
 	}
@@ -85,14 +85,14 @@ func (u *upload) readTable(v *visit, form importer.Form, content []byte, read sh
 	if err != nil {
 		return t, err
 	}
-	terms, err := importer.TermsOf(v.Context(), v.api, v.merchant, v.about.Profile)
+	terms, err := importer.TermsOf(v.Context(), v.API, v.Merchant, v.About.Profile)
 	if err != nil {
 		return t, err
 	}
 	in.Mapping, in.Layout = t.answers, in.DetectedMapping()
 	sheet, err := read(in, terms)
 	for _, m := range in.Mistakes.First {
-		u.Mistakes = append(u.Mistakes, v.say("several.mistake", "line", t.line(m.Line), "what", m.What))
+		u.Mistakes = append(u.Mistakes, v.Say("several.mistake", "line", t.line(m.Line), "what", m.What))
 	}
 	if err == nil && u.Mistakes == nil {
 		t.sheet, t.IsRead, u.Notes = sheet, true, sheet.Notes()
@@ -118,13 +118,13 @@ func (t *keptTable) completePasted() {
 	}
 }
 
-// sumAmounts is what amounts come to.
-func sumAmounts(v *visit, all []types.Money) types.Money {
-	currency := domain.Currency(v.about.Profile.Currency)
+// SumAmounts is what amounts come to.
+func SumAmounts(v *Visit, all []types.Money) types.Money {
+	currency := domain.Currency(v.About.Profile.Currency)
 	var total int64
 	for _, m := range all {
 		n, _ := domain.ParseMoney(m.Amount, currency) // the API wrote it, or we did
 		total += n.Minor
 	}
-	return minor(total, currency)
+	return Minor(total, currency)
 }

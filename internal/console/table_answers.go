@@ -17,7 +17,7 @@ func isAnswerField(field string) bool {
 }
 
 // readAnswers takes the form's answers, or else the remembered ones. A column's list goes before them, and else shows them.
-func (t *keptTable) readAnswers(v *visit, form importer.Form) {
+func (t *keptTable) readAnswers(v *Visit, form importer.Form) {
 	l := columns.New()
 	if t.Recalled {
 		l = t.savedAnswers()
@@ -47,7 +47,7 @@ func (t *keptTable) readAnswers(v *visit, form importer.Form) {
 
 // savedAnswers have a name, which tells the importer that they were given for another table.
 func (t *keptTable) savedAnswers() *columns.Layout {
-	text, _ := uncarry(t.saved.Get(answerField), maxForm) // without them, the questions are asked again
+	text, _ := Uncarry(t.saved.Get(answerField), MaxForm) // without them, the questions are asked again
 	l, err := columns.Parse("", text)
 	if err != nil {
 		l = columns.New()
@@ -57,7 +57,7 @@ func (t *keptTable) savedAnswers() *columns.Layout {
 }
 
 // remember stores the answers about columns, values and reasons.
-func (t *keptTable) remember(v *visit) {
+func (t *keptTable) remember(v *Visit) {
 	const room = 3_000                          // bytes: a browser stores 4,096 with the cookie's name and the lists
 	l, chosen := t.savedAnswers(), url.Values{} // this table may lack a value that others have
 	if len(t.saved.Get(answerField)) > room {
@@ -66,7 +66,7 @@ func (t *keptTable) remember(v *visit) {
 	l.Columns, l.Ignored = t.answers.Columns, t.answers.Ignored
 	t.sheet.Remember(l)
 	if len(l.Columns)+len(l.Ignored)+len(l.Seen)+len(l.Reasons)+len(l.Remarks) > 0 {
-		chosen.Set(answerField, carry(l.Format()))
+		chosen.Set(answerField, Carry(l.Format()))
 	}
 	t.rememberMapping(v, chosen)
 }

@@ -1,18 +1,18 @@
 package console
 
-// tableHead is the line above a table, for the template "tablehead".
-type tableHead struct {
+// TableHead is the line above a table, for the template "tablehead".
+type TableHead struct {
 	Count  int64      // rows that match the filter, on all pages
 	More   bool       // Count is a lower bound
-	Sums   []keyValue // label and formatted amount
-	Export *exportForm
-	Links  []choice // further downloads
+	Sums   []KeyValue // label and formatted amount
+	Export *ExportForm
+	Links  []Choice // further downloads
 
 	pageOnly bool // Count is that of this page alone
 }
 
 // Message names the text that states the count.
-func (h *tableHead) Message() string {
+func (h *TableHead) Message() string {
 	switch {
 	case h.pageOnly:
 		return "parts.rows.page"
@@ -22,24 +22,24 @@ func (h *tableHead) Message() string {
 	return "parts.rows"
 }
 
-// pageHead is the head of a table whose total is not known unless it has a single page.
-func pageHead(rows int, p *pager) *tableHead {
-	return &tableHead{Count: int64(rows), pageOnly: p != nil}
+// PageHead is the head of a table whose total is not known unless it has a single page.
+func PageHead(rows int, p *Pager) *TableHead {
+	return &TableHead{Count: int64(rows), pageOnly: p != nil}
 }
 
-// exportForm downloads the rows of a table through exportsPage.
-type exportForm struct {
-	Form    *form
+// ExportForm downloads the rows of a table through exportsPage.
+type ExportForm struct {
+	Form    *Form
 	What    string
-	Fields  []hidden // the filter
+	Fields  []Hidden // the filter
 	Formats []string
 	List    string // address of the earlier exports
 }
 
-// newExportForm is nil for a user who may not export.
-func newExportForm(v *visit, what string, filter ...hidden) *exportForm {
-	if !v.can("create-export") {
+// NewExportForm is nil for a user who may not export.
+func NewExportForm(v *Visit, what string, filter ...Hidden) *ExportForm {
+	if !v.Can("create-export") {
 		return nil
 	}
-	return &exportForm{Form: v.newForm(), What: what, Fields: filter, Formats: exportFormats, List: inScope(v, exportsPath)}
+	return &ExportForm{Form: v.NewForm(), What: what, Fields: filter, Formats: ExportFormats, List: InScope(v, ExportsPath)}
 }

@@ -13,7 +13,7 @@ import (
 // sheetQuestion is a question about one column, or the one that all other unread columns share.
 type sheetQuestion struct {
 	Text    string
-	Samples []keyValue // by column
+	Samples []KeyValue // by column
 	Ticks   []answerTick
 	Open    bool // the table waits for it
 }
@@ -26,33 +26,33 @@ type answerTick struct {
 
 // reasonQuestion is a list that says what a word means.
 type reasonQuestion struct {
-	selectField
+	SelectField
 	Rows int
 	Open bool
 }
 
-func (t *keptTable) askAboutColumns(v *visit, in *importer.Table) {
-	others, shared := sheetQuestion{Text: v.say("several.others")}, []string(nil)
+func (t *keptTable) askAboutColumns(v *Visit, in *importer.Table) {
+	others, shared := sheetQuestion{Text: v.Say("several.others")}, []string(nil)
 	for _, c := range t.sheet.Columns {
 		q := sheetQuestion{Open: c.Open}
 		switch c.Kind {
 		case importer.Remarks, importer.Redundant:
 			continue
 		case importer.Other:
-			others.Samples, shared = append(others.Samples, keyValue{c.Label(in), t.sheet.Samples(c)}), append(shared, c.Answer)
+			others.Samples, shared = append(others.Samples, KeyValue{Key: c.Label(in), Value: t.sheet.Samples(c)}), append(shared, c.Answer)
 			others.Open = others.Open || c.Open
 			continue
 		case importer.ByValues:
 			q.Ticks = valueTicks(v, c)
 		}
 		if !c.Decides && c.Answer != "" {
-			q.Ticks = append(q.Ticks, answerTick{Entries: c.Answer, Label: v.say("several.answer." + c.Kind.Name()), Ticked: !c.Open})
+			q.Ticks = append(q.Ticks, answerTick{Entries: c.Answer, Label: v.Say("several.answer." + c.Kind.Name()), Ticked: !c.Open})
 		}
 		q.Text = t.sheet.Question(c)
 		t.Questions = append(t.Questions, q)
 	}
 	if shared != nil {
-		others.Ticks = []answerTick{{Entries: strings.Join(shared, entrySeparator), Label: v.say("several.answer.others"), Ticked: !others.Open}}
+		others.Ticks = []answerTick{{Entries: strings.Join(shared, entrySeparator), Label: v.Say("several.answer.others"), Ticked: !others.Open}}
 		t.Questions = append(t.Questions, others)
 	}
 	for _, c := range t.sheet.Columns { // a list must not answer for a checkbox that is cleared, or has yet to be ticked
@@ -67,37 +67,37 @@ func (t *keptTable) askAboutColumns(v *visit, in *importer.Table) {
 	}
 }
 
-func valueTicks(v *visit, c *importer.Column) (all []answerTick) {
+func valueTicks(v *Visit, c *importer.Column) (all []answerTick) {
 	for _, value := range c.Values[:min(len(c.Values), importer.MaxValues)] {
-		tick := answerTick{Entries: value.Answer, Label: value.Text, Detail: v.say("several.rows", "n", value.Rows), Ticked: value.Taken, Fixed: value.Fixed}
+		tick := answerTick{Entries: value.Answer, Label: value.Text, Detail: v.Say("several.rows", "n", value.Rows), Ticked: value.Taken, Fixed: value.Fixed}
 		switch value.Text {
 		case columns.Empty:
-			tick.Label = v.say("several.empty")
+			tick.Label = v.Say("several.empty")
 		case columns.Number:
-			tick.Label = v.say("several.number", "example", value.Example)
+			tick.Label = v.Say("several.number", "example", value.Example)
 		}
 		all = append(all, tick)
 	}
 	return all
 }
 
-func (t *keptTable) askAboutReasons(v *visit, in *importer.Table, allowed []string) {
+func (t *keptTable) askAboutReasons(v *Visit, in *importer.Table, allowed []string) {
 	words := slices.Clone(t.sheet.Reasons[:min(len(t.sheet.Reasons), importer.MaxValues)])
 	isOpen := slices.ContainsFunc(t.sheet.Reasons, func(word *importer.OwnReason) bool { return word.Open })
 	if code := t.answers.Reasons[columns.Any]; code != "" || isOpen && len(words) > 1 {
 		words = append(words, &importer.OwnReason{Text: columns.Any, Code: code})
 	}
 	for _, word := range words {
-		text := cmp.Or(map[string]string{columns.Empty: v.say("several.empty"), columns.Any: v.say("several.reason.others")}[word.Text], word.Text)
-		list := selectField{Name: reasonPrefix + hashOf(word.Text), Label: v.say("several.value", "heading", fieldLabel(v, in.Form.About, "reason"), "text", text)}
-		list.Choices = []keyValue{{"", v.say("several.choose")}}
+		text := cmp.Or(map[string]string{columns.Empty: v.Say("several.empty"), columns.Any: v.Say("several.reason.others")}[word.Text], word.Text)
+		list := SelectField{Name: reasonPrefix + HashOf(word.Text), Label: v.Say("several.value", "heading", fieldLabel(v, in.Form.About, "reason"), "text", text)}
+		list.Choices = []KeyValue{{Key: "", Value: v.Say("several.choose")}}
 		if in.Form.About == columns.Elsewhere {
-			list.Choices[0].Value = v.say("paid_elsewhere.reason.any")
+			list.Choices[0].Value = v.Say("paid_elsewhere.reason.any")
 		}
 		for _, code := range allowed {
-			list.Choices = append(list.Choices, keyValue{word.Answer(code), reasonName(v, code)})
+			list.Choices = append(list.Choices, KeyValue{Key: word.Answer(code), Value: ReasonName(v, code)})
 		}
-		list.Choices = append(list.Choices, keyValue{word.Answer(columns.Skip), v.say("several.reason.skip")})
+		list.Choices = append(list.Choices, KeyValue{Key: word.Answer(columns.Skip), Value: v.Say("several.reason.skip")})
 		if word.Code != "" {
 			list.Value = word.Answer(word.Code)
 		}
@@ -109,21 +109,21 @@ func (t *keptTable) askAboutReasons(v *visit, in *importer.Table, allowed []stri
 const linePrefix, lineIgnored, lineHoldsBelow, lineHoldsAbove = "line_", "ignore", "below", "above"
 
 // askAboutLines has a list for each line that may say something about the rows, and holds back those that it does.
-func (t *keptTable) askAboutLines(v *visit) {
-	t.lines = map[*importer.SheetLine]selectField{}
+func (t *keptTable) askAboutLines(v *Visit) {
+	t.lines = map[*importer.SheetLine]SelectField{}
 	for _, l := range t.sheet.Lines {
 		if !l.Asks {
 			continue
 		}
-		choices := []keyValue{{"", v.say("several.choose")}, {lineIgnored, v.say("several.line.ignore")}}
+		choices := []KeyValue{{Key: "", Value: v.Say("several.choose")}, {Key: lineIgnored, Value: v.Say("several.line.ignore")}}
 		held := map[string][]*importer.SheetRow{lineHoldsBelow: l.Below, lineHoldsAbove: l.Above}
 		for _, side := range []string{lineHoldsBelow, lineHoldsAbove} {
 			if len(held[side]) > 0 {
-				choices = append(choices, keyValue{side, v.say("several.line." + side)})
+				choices = append(choices, KeyValue{Key: side, Value: v.Say("several.line." + side)})
 			}
 		}
-		t.lines[l] = selected(v, linePrefix+hashOf(l.String()+" "+l.Text), v.say("several.line.ask"), choices)
-		why := v.say("several.line.holds", "line", t.line(l.Line), "text", l.Text)
+		t.lines[l] = Selected(v, linePrefix+HashOf(l.String()+" "+l.Text), v.Say("several.line.ask"), choices)
+		why := v.Say("several.line.holds", "line", t.line(l.Line), "text", l.Text)
 		for _, r := range held[t.lines[l].Value] {
 			r.Remarks = append(r.Remarks, why)
 		}
@@ -152,7 +152,7 @@ func (t *keptTable) digest() string {
 	}
 	lists := t.lists()
 	for _, q := range t.Reasons {
-		lists = append(lists, q.selectField)
+		lists = append(lists, q.SelectField)
 	}
 	for _, l := range t.sheet.Lines {
 		lists = append(lists, t.lines[l])
@@ -160,5 +160,5 @@ func (t *keptTable) digest() string {
 	for _, f := range lists {
 		answers = append(answers, f.Name+"="+f.Value)
 	}
-	return hashOf(string(t.content)) + hashOf(strings.Join(answers, "\n"))
+	return HashOf(string(t.content)) + HashOf(strings.Join(answers, "\n"))
 }

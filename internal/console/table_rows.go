@@ -10,18 +10,18 @@ import (
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
-// rowsShown keeps a page short. A longer table begins with the rows that need a look.
-const rowsShown = 60
+// RowsShown keeps a page short. A longer table begins with the rows that need a look.
+const RowsShown = 60
 
 // tableRow is a line of a hand-kept table as its preview shows it.
 type tableRow struct {
 	ID    string // of its element
 	Where string
 	Text  string       // of a line that is no row
-	Ask   *selectField // what that line says about the rows
+	Ask   *SelectField // what that line says about the rows
 
 	Order, Amount string     // as written
-	Cells         []keyValue // by heading: all the others
+	Cells         []KeyValue // by heading: all the others
 	Faults        []string
 	Skip          string   // why it cannot be ticked
 	Holds         []string // why it starts unticked
@@ -34,16 +34,16 @@ type tableRow struct {
 
 // tablePage is the shown part of a preview, with what travels in its form.
 type tablePage struct {
-	Pages   *selectField // nil if all rows are shown
+	Pages   *SelectField // nil if all rows are shown
 	Shown   string       // the checkboxes of this page
 	Toggled string       // see toggledTicks
 }
 
 // rows returns the rows and lines in the table's order.
-func (t *keptTable) rows(v *visit) (all []*tableRow) {
+func (t *keptTable) rows(v *Visit) (all []*tableRow) {
 	at := func(p importer.Place, index int) *tableRow {
 		p.Line = t.line(p.Line)
-		return &tableRow{ID: "line-" + p.String(), Where: v.say("several.line", "sheet", p.Sheet, "line", p.Line), index: index}
+		return &tableRow{ID: "line-" + p.String(), Where: v.Say("several.line", "sheet", p.Sheet, "line", p.Line), index: index}
 	}
 	before := map[*importer.SheetRow][]*tableRow{} // the lines above a row
 	var last []*tableRow
@@ -67,7 +67,7 @@ func (t *keptTable) rows(v *visit) (all []*tableRow) {
 			row.cells += c.Text + "\n"
 		}
 		seen[row.cells]++
-		row.cells = hashOf(row.cells + strconv.Itoa(seen[row.cells]))
+		row.cells = HashOf(row.cells + strconv.Itoa(seen[row.cells]))
 		if r.IsOffered() {
 			row.Faults = r.Faults()
 		} else {
@@ -86,7 +86,7 @@ func (r *tableRow) isOffered() bool { return r.index >= 0 && r.Skip == "" && r.F
 const startsTicked, startsUnticked = "t", "u"
 
 // toggledTicks returns the checkboxes that a person has changed from how they start, on any page of the preview.
-func toggledTicks(v *visit) map[string]bool {
+func toggledTicks(v *Visit) map[string]bool {
 	toggled := map[string]bool{}
 	for tick := range strings.FieldsSeq(v.PostFormValue("toggled")) {
 		toggled[tick] = true
@@ -107,21 +107,21 @@ func (r *tableRow) setTick(startsOn bool, toggled map[string]bool) {
 	if startsOn {
 		r.Tick = startsTicked
 	}
-	r.Tick += hashOf(r.cells + strings.Join(r.Holds, "\n"))
+	r.Tick += HashOf(r.cells + strings.Join(r.Holds, "\n"))
 	r.Ticked = startsOn != toggled[r.Tick]
 }
 
 // choosePage returns the range of some rows that the form asks for.
-func (p *tablePage) choosePage(v *visit, rows int) (from, to int) {
-	if rows > rowsShown {
-		var choices []keyValue
-		for from := 0; from < rows; from += rowsShown {
-			choices = append(choices, keyValue{strconv.Itoa(from), v.say("several.page.rows", "from", from+1, "to", min(from+rowsShown, rows), "of", rows)})
+func (p *tablePage) choosePage(v *Visit, rows int) (from, to int) {
+	if rows > RowsShown {
+		var choices []KeyValue
+		for from := 0; from < rows; from += RowsShown {
+			choices = append(choices, KeyValue{Key: strconv.Itoa(from), Value: v.Say("several.page.rows", "from", from+1, "to", min(from+RowsShown, rows), "of", rows)})
 		}
-		p.Pages = new(selected(v, "page", v.say("several.page"), choices))
+		p.Pages = new(Selected(v, "page", v.Say("several.page"), choices))
 		from, _ = strconv.Atoi(cmp.Or(p.Pages.Value, "0")) // it is one of the choices
 	}
-	return from, min(from+rowsShown, rows)
+	return from, min(from+RowsShown, rows)
 }
 
 // show adds a row's cells, and notes its checkbox.
@@ -133,7 +133,7 @@ func (p *tablePage) show(t *keptTable, r *tableRow) {
 	for i, c := range row.Cells {
 		isShown := slices.Contains(row.Table.Columns("order_no"), i) || slices.Contains(row.Table.Columns("amount"), i)
 		if text, _ := c.Said(); text != "" && !isShown {
-			r.Cells = append(r.Cells, keyValue{row.HeadingAt(i), importer.Shown(text)})
+			r.Cells = append(r.Cells, KeyValue{Key: row.HeadingAt(i), Value: importer.Shown(text)})
 		}
 	}
 	p.Shown = strings.TrimSpace(p.Shown + " " + r.Tick)

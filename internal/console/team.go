@@ -14,19 +14,19 @@ import (
 
 // teamHandler is who works for the merchant: what each may do and pay, and what they have paid
 // today and this month; and up to which amount nobody needs a code.
-var teamHandler = handler{
-	of: &teamPage, actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
-	get:  showTeam,
-	post: func(v *visit) (any, error) { return orShow(v, showTeam)(actOnTeam(v)) },
+var teamHandler = Handler{
+	Of: &TeamPage, Actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
+	Get:  showTeam,
+	Post: func(v *Visit) (any, error) { return OrShow(v, showTeam)(actOnTeam(v)) },
 }
 
 // agentsShown is how many agents are on a page.
 const agentsShown = 50
 
 type teamView struct {
-	Form       *form
-	Agents     []agentRow
-	Pager      *pager
+	Form       *Form
+	Agents     []AgentRow
+	Pager      *Pager
 	Owner      string
 	Phone      string
 	Exemption  types.Money
@@ -56,37 +56,37 @@ type typedExemption struct {
 	Suggested bool
 }
 
-func newTypedExemption(v *visit, p *domain.Policy) (typedExemption, error) {
+func newTypedExemption(v *Visit, p *domain.Policy) (typedExemption, error) {
 	if p.PayeeNotOnOrder != domain.PayeeRequireApproval {
 		return typedExemption{}, nil
 	}
 	if p.PayeeReviewMax == nil {
 		return typedExemption{NeedCode: true}, nil
 	}
-	now, err := v.merchant.SMSExemption(v.Context())
+	now, err := v.Merchant.SMSExemption(v.Context())
 	// Without the tick, a first exemption would do nothing for the agents of a shop that types accounts.
-	suggested := isZero(now.Max) && p.PayeeSource == domain.PayeeSourceTyped
+	suggested := IsZero(now.Max) && p.PayeeSource == domain.PayeeSourceTyped
 	return typedExemption{Offered: true, Ticked: now.TypedAccounts || suggested, NeedCode: !now.TypedAccounts, Suggested: suggested}, err
 }
 
-// agentRow is an agent with the quota that it has.
-type agentRow struct {
+// AgentRow is an agent with the quota that it has.
+type AgentRow struct {
 	types.Agent
 	Quota   *types.Quota
-	Tighter []tighterLimit
+	Tighter []TighterLimit
 	Href    string
 }
 
-// used is what was paid of a limit.
-type used struct {
+// Used is what was paid of a limit.
+type Used struct {
 	types.Money
 	Of          *types.Money // nil: no limit
 	Count, Most int64        // payouts; 0: no limit
 }
 
 // Today is what the agent used of its day.
-func (a *agentRow) Today() used {
-	u := used{Money: a.Quota.Today.Used, Of: a.Quota.DailyAmount, Count: a.Quota.Today.Count}
+func (a *AgentRow) Today() Used {
+	u := Used{Money: a.Quota.Today.Used, Of: a.Quota.DailyAmount, Count: a.Quota.Today.Count}
 	if a.Quota.DailyCount != nil {
 		u.Most = *a.Quota.DailyCount
 	}
@@ -94,15 +94,15 @@ func (a *agentRow) Today() used {
 }
 
 // Month is what it used of its month.
-func (a *agentRow) Month() used {
-	return used{Money: a.Quota.ThisMonth.Used, Of: a.Quota.MonthlyAmount}
+func (a *AgentRow) Month() Used {
+	return Used{Money: a.Quota.ThisMonth.Used, Of: a.Quota.MonthlyAmount}
 }
 
 // Supervisor reports whether the agent approves the payouts of others.
-func (a *agentRow) Supervisor() bool { return slices.Contains(a.Permissions, domain.PermissionApprove) }
+func (a *AgentRow) Supervisor() bool { return slices.Contains(a.Permissions, domain.PermissionApprove) }
 
 // Idle tells why somebody can't pay: "permissions", "disabled" for a disabled quota, "quota" for none, or "" for who can.
-func (a *agentRow) Idle() string {
+func (a *AgentRow) Idle() string {
 	switch {
 	case a.CanPay:
 		return ""
@@ -120,33 +120,33 @@ var allPermissions = []string{domain.PermissionView, domain.PermissionInitiate, 
 // service, and little enough to lose.
 type suggestedQuota struct{ PerPayout, Daily, Count, Monthly string }
 
-func newSuggestedQuota(v *visit) suggestedQuota {
-	q := defaults.Quota("", domain.Currency(v.about.Profile.Currency))
+func newSuggestedQuota(v *Visit) suggestedQuota {
+	q := defaults.Quota("", domain.Currency(v.About.Profile.Currency))
 	return suggestedQuota{q.PerPayout.Amount(), q.DailyAmount.Amount(), strconv.Itoa(q.DailyCount), q.MonthlyAmount.Amount()}
 }
 
-func showTeam(v *visit) (any, error) {
-	list, err := v.merchant.Agents(v.Context())
+func showTeam(v *Visit) (any, error) {
+	list, err := v.Merchant.Agents(v.Context())
 	if err != nil {
 		return nil, err
 	}
 	view := &teamView{
-		Form: v.newForm(), Owner: v.about.Owner, Phone: v.about.OwnerPhone, Exemption: v.about.Exemption, Exempt: !isZero(v.about.Exemption),
-		Add: v.can("add-agent"), Exempts: v.can("set-sms-exemption"), Rings: v.can("change-phone") && v.caller.Role == string(domain.RoleOwner),
-		Suggested: newSuggestedQuota(v), SingleShop: v.isSingleShop(), Stops: v.can("remove-agent"),
+		Form: v.NewForm(), Owner: v.About.Owner, Phone: v.About.OwnerPhone, Exemption: v.About.Exemption, Exempt: !IsZero(v.About.Exemption),
+		Add: v.Can("add-agent"), Exempts: v.Can("set-sms-exemption"), Rings: v.Can("change-phone") && v.Caller.Role == string(domain.RoleOwner),
+		Suggested: newSuggestedQuota(v), SingleShop: v.IsSingleShop(), Stops: v.Can("remove-agent"),
 	}
-	if v.can("change-owner") && v.can("list-merchants") {
-		view.HandOver = shopsPath + escape(v.merchant.ID()) + "#new-owner"
+	if v.Can("change-owner") && v.Can("list-merchants") {
+		view.HandOver = ShopsPath + Escape(v.Merchant.ID()) + "#new-owner"
 	}
-	if v.showsDeveloperParts() {
+	if v.ShowsDeveloperParts() {
 		view.Approvers = approvers(v, list.Agents)
 	}
-	p, err := v.nextPolicy()
+	p, err := v.NextPolicy()
 	if err != nil {
 		return nil, err
 	}
 	if p.SMSExemptMax != nil {
-		view.ExemptMax = new(minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
+		view.ExemptMax = new(Minor(p.SMSExemptMax.Minor, p.SMSExemptMax.Currency))
 		view.Exemption, view.Except = *lower(view.ExemptMax, view.Exemption, p.SMSExemptMax.Currency), exemptionLimits(v, p)
 	} else {
 		view.Exempt = false // the policy allows none
@@ -171,9 +171,9 @@ func showTeam(v *visit) (any, error) {
 		shown = shown[:agentsShown]
 		next = shown[agentsShown-1].ID
 	}
-	view.Pager = v.newPager(next)
+	view.Pager = v.NewPager(next)
 	for _, a := range shown {
-		view.Agents = append(view.Agents, agentRow{Agent: a, Href: Root + "/team/" + escape(a.ID)})
+		view.Agents = append(view.Agents, AgentRow{Agent: a, Href: Root + "/team/" + Escape(a.ID)})
 	}
 	err = quotasOf(v, view.Agents)
 	for i, a := range view.Agents {
@@ -183,7 +183,7 @@ func showTeam(v *visit) (any, error) {
 }
 
 // quotasOf fills in the quotas of agents, who are in order as quotas are.
-func quotasOf(v *visit, agents []agentRow) error {
+func quotasOf(v *Visit, agents []AgentRow) error {
 	missing := 0
 	for _, a := range agents {
 		if a.Agent.Quota != "none" {
@@ -193,11 +193,11 @@ func quotasOf(v *visit, agents []agentRow) error {
 	if missing == 0 {
 		return nil
 	}
-	for q, err := range v.merchant.Quotas(v.Context()) {
+	for q, err := range v.Merchant.Quotas(v.Context()) {
 		if err != nil {
 			return err
 		}
-		i, found := slices.BinarySearchFunc(agents, q.Agent, func(a agentRow, id string) int { return strings.Compare(a.ID, id) })
+		i, found := slices.BinarySearchFunc(agents, q.Agent, func(a AgentRow, id string) int { return strings.Compare(a.ID, id) })
 		if !found || agents[i].Agent.Quota == "none" { // the list also has what was paid under a deleted quota
 			continue
 		}
@@ -209,18 +209,18 @@ func quotasOf(v *visit, agents []agentRow) error {
 	return nil
 }
 
-// isZero tells whether there is no money in an amount.
-func isZero(m types.Money) bool { return strings.Trim(m.Amount, "0.") == "" }
+// IsZero tells whether there is no money in an amount.
+func IsZero(m types.Money) bool { return strings.Trim(m.Amount, "0.") == "" }
 
 // actOnTeam does what the pressed button says.
-func actOnTeam(v *visit) (any, error) {
-	switch v.action() {
+func actOnTeam(v *Visit) (any, error) {
+	switch v.Action() {
 	case "add":
 		to, err := addAgent(v)
 		if err != nil {
 			return nil, err
 		}
-		return v.goTo(to)
+		return v.GoTo(to)
 	case "add_automated":
 		return addAutomatedAgent(v)
 	case "stop_agent":
@@ -235,40 +235,40 @@ func actOnTeam(v *visit) (any, error) {
 	return actOnFinance(v)
 }
 
-func setExemption(v *visit) (any, error) {
-	e, err := v.edit()
+func setExemption(v *Visit) (any, error) {
+	e, err := v.Edit()
 	if err != nil {
 		return nil, err
 	}
-	upTo := types.Money{Amount: "0", Currency: v.about.Profile.Currency}
-	if text := e.form.text("upto"); strings.Trim(text, "0.") != "" {
-		if upTo, err = money(v, text); err != nil {
+	upTo := types.Money{Amount: "0", Currency: v.About.Profile.Currency}
+	if text := e.Form.Text("upto"); strings.Trim(text, "0.") != "" {
+		if upTo, err = Money(v, text); err != nil {
 			return nil, err
 		}
 	}
-	answer, err := v.merchant.PutSMSExemption(v.Context(), types.Exemption{Max: upTo, TypedAccounts: e.form.text("typed_accounts") != ""}, v.key(""))
-	if err := e.saved(answer.Replayed, err); err != nil {
+	answer, err := v.Merchant.PutSMSExemption(v.Context(), types.Exemption{Max: upTo, TypedAccounts: e.Form.Text("typed_accounts") != ""}, v.Key(""))
+	if err := e.Saved(answer.Replayed, err); err != nil {
 		return nil, err
 	}
-	return v.goTo(Root + "/team")
+	return v.GoTo(Root + "/team")
 }
 
 // addAgent adds somebody, who can pay at once if that is wanted: each part has a key of its
 // own, so that a form that is sent again goes on where it was.
-func addAgent(v *visit) (to string, err error) {
-	m, ctx, id := v.merchant, v.Context(), strings.TrimSpace(v.PostFormValue("id"))
+func addAgent(v *Visit) (to string, err error) {
+	m, ctx, id := v.Merchant, v.Context(), strings.TrimSpace(v.PostFormValue("id"))
 	pays := v.PostFormValue("pays") != ""
 	quota, err := quotaTyped(v)
 	if err != nil && pays {
 		return "", err
 	}
-	to = Root + "/team/" + escape(id)
-	_, err = m.AddAgent(ctx, types.Operator{ID: id, Phone: v.PostFormValue("phone")}, v.key("add"))
+	to = Root + "/team/" + Escape(id)
+	_, err = m.AddAgent(ctx, types.Operator{ID: id, Phone: v.PostFormValue("phone")}, v.Key("add"))
 	if err != nil || !pays {
 		return to, err
 	}
-	if _, err = m.GrantPermissions(ctx, id, allPermissions, v.key("grant")); err == nil {
-		_, err = m.SetQuota(ctx, id, quota, v.key("quota"))
+	if _, err = m.GrantPermissions(ctx, id, allPermissions, v.Key("grant")); err == nil {
+		_, err = m.SetQuota(ctx, id, quota, v.Key("quota"))
 	}
 	if refused, ok := errors.AsType[*types.Problem](err); ok && client.IsRefusal(refused) {
 		return to, nil // the agent is there, and its page shows what is missing

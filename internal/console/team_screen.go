@@ -1,4 +1,4 @@
 package console
 
-// teamScreen has the pages.
-var teamScreen = screen{templates: templateFiles, handlers: []handler{accessHandler, agentHandler, limitsHandler, marksHandler, peopleHandler, policiesHandler, policyHandler, serviceHandler, teamHandler, tokensHandler}}
+// TeamScreen has the pages.
+var TeamScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{accessHandler, agentHandler, limitsHandler, marksHandler, peopleHandler, policiesHandler, policyHandler, serviceHandler, teamHandler, tokensHandler}}

@@ -13,9 +13,9 @@ import (
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// message is a message as the catalogue has it. An unknown name panics: a test for the absence
+// Message is a message as the catalogue has it. An unknown name panics: a test for the absence
 // of such a message would always pass.
-func message(name string) string {
+func Message(name string) string {
 	text, ok := texts.In("en").Text(name)
 	if !ok {
 		panic("no message " + name)
@@ -23,31 +23,31 @@ func message(name string) string {
 	return text
 }
 
-// english is a message as it appears in the HTML of an English page.
-func english(name string, pairs ...any) string {
-	message(name)
-	return html.EscapeString(say(explain.English, name, pairs...))
+// English is a message as it appears in the HTML of an English page.
+func English(name string, pairs ...any) string {
+	Message(name)
+	return html.EscapeString(Say(explain.English, name, pairs...))
 }
 
-// heading is a message that pages capitalize.
-func heading(name string) string { return capital(explain.English, english(name)) }
+// Heading is a message that pages capitalize.
+func Heading(name string) string { return Capital(explain.English, English(name)) }
 
-// fragment is the longest piece of a message between its values.
-func fragment(name string) string {
-	pieces := regexp.MustCompile(`\[[^]]*\]|\{[^}]*\}`).Split(message(name), -1)
+// Fragment is the longest piece of a message between its values.
+func Fragment(name string) string {
+	pieces := regexp.MustCompile(`\[[^]]*\]|\{[^}]*\}`).Split(Message(name), -1)
 	return html.EscapeString(slices.MaxFunc(pieces, func(a, b string) int { return len(a) - len(b) }))
 }
 
 // Every page has a title, and every key of a policy a name.
 func TestTextsNamed(t *testing.T) {
 	t.Parallel()
-	for _, p := range allPages() {
-		if !hasText(p.name + ".title") {
-			t.Errorf("page %s has no title", p.name)
+	for _, p := range AllPages() {
+		if !HasText(p.Name + ".title") {
+			t.Errorf("page %s has no title", p.Name)
 		}
 	}
 	for _, k := range policy.Keys() {
-		if !hasText("rule." + k.Name) {
+		if !HasText("rule." + k.Name) {
 			t.Errorf("key %s of policies has no name", k.Name)
 		}
 	}
@@ -58,9 +58,9 @@ func TestWrongFactor(t *testing.T) {
 	t.Parallel()
 	for _, code := range []string{"TOTP_WRONG", "TOTP_USED"} {
 		for _, lang := range explain.Langs() {
-			v := &visit{lang: lang}
-			box := v.problem(&types.Problem{Code: code, Status: http.StatusUnprocessableEntity, Detail: "what the API says"})
-			if box.Title != say(lang, "problem.TOTP_WRONG") || box.Detail != say(lang, "problem.TOTP_WRONG.detail") {
+			v := &Visit{Lang: lang}
+			box := v.Problem(&types.Problem{Code: code, Status: http.StatusUnprocessableEntity, Detail: "what the API says"})
+			if box.Title != Say(lang, "problem.TOTP_WRONG") || box.Detail != Say(lang, "problem.TOTP_WRONG.detail") {
 				t.Errorf("%s in %s: %+v", code, lang, box)
 			}
 		}
@@ -72,7 +72,7 @@ func TestEveryProblemHasWords(t *testing.T) {
 	t.Parallel()
 	ofCode := regexp.MustCompile(`^problem\.([A-Z_]+)$`)
 	for _, key := range texts.In("en").Names() {
-		if ofCode.MatchString(key) && !hasText(key+".detail") {
+		if ofCode.MatchString(key) && !HasText(key+".detail") {
 			t.Errorf("%s has no detail", key)
 		}
 	}

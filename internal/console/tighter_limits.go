@@ -10,21 +10,21 @@ import (
 // An owner sets one figure for an agent: the quota per payout, which is how much they may pay without
 // asking. Team names each limit of the policy that stops the agent below that figure.
 
-// tighterLimit is such a limit.
-type tighterLimit struct {
-	key  string // of the field that raises it
+// TighterLimit is such a limit.
+type TighterLimit struct {
+	Key  string // of the field that raises it
 	Text string
 }
 
 // tighterLimits describes the limits that are below a quota, which may be nil.
-func tighterLimits(v *visit, q *types.Quota) (all []tighterLimit) {
+func tighterLimits(v *Visit, q *types.Quota) (all []TighterLimit) {
 	if q == nil {
 		return nil
 	}
 	for _, limit := range domain.Each(q.Tighter) {
 		name, amount := "team.tighter."+limit.Key, ""
 		if limit.Amount != nil {
-			amount = amounts(limit.Amount.Currency + " " + limit.Amount.Amount)
+			amount = Amounts(limit.Amount.Currency + " " + limit.Amount.Amount)
 		}
 		switch {
 		case limit.Key == reviewKey && amount == "":
@@ -34,19 +34,19 @@ func tighterLimits(v *visit, q *types.Quota) (all []tighterLimit) {
 		case limit.Key == "approval_floor":
 			name = "team.tighter.share.floor"
 		}
-		all = append(all, tighterLimit{limit.Key, v.say(name, "amount", amount, "percent", limit.Percent)})
+		all = append(all, TighterLimit{Key: limit.Key, Text: v.Say(name, "amount", amount, "percent", limit.Percent)})
 	}
 	return all
 }
 
 // tighterForm has the fields of those limits. It is nil if there are none, or the person cannot change them.
-func tighterForm(v *visit, p *domain.Policy, limits []tighterLimit) *limitsForm {
-	if limits == nil || !v.can("publish-policy") {
+func tighterForm(v *Visit, p *domain.Policy, limits []TighterLimit) *limitsForm {
+	if limits == nil || !v.Can("publish-policy") {
 		return nil
 	}
 	offered := map[string]bool{}
 	for _, l := range limits {
-		offered[l.key] = true
+		offered[l.Key] = true
 	}
 	offered["payee_customers_max"] = offered[reviewKey] && p.PayeeCustomersMax == 0 // a review requires it
 	offered["approval_percent"] = offered["approval_floor"]                         // the two are one sentence

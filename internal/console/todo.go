@@ -11,18 +11,18 @@ import (
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
-const todoAddress = Root + "/todo"
+const TodoAddress = Root + "/todo"
 
 // todoHandler is the inbox: first what the person can do, then the customers who are still unpaid, and
 // below what others have to do, or what is good to know.
-var todoHandler = handler{
-	of:      &todoPage,
-	actions: []string{"finding", "review", "approve", "approve_batch", "reject", "reject_batch", "cancel", "take_over", "close_unpaid"},
-	get:     showTodo,
-	post: func(v *visit) (any, error) {
+var todoHandler = Handler{
+	Of:      &TodoPage,
+	Actions: []string{"finding", "review", "approve", "approve_batch", "reject", "reject_batch", "cancel", "take_over", "close_unpaid"},
+	Get:     showTodo,
+	Post: func(v *Visit) (any, error) {
 		next, err := actOnTask(v)
 		if err == nil {
-			return v.goTo(next)
+			return v.GoTo(next)
 		}
 		view, failed := showTodo(v)
 		if failed != nil {
@@ -35,21 +35,21 @@ var todoHandler = handler{
 type todoView struct {
 	Shops     []*shopTasks
 	Elsewhere []tasksElsewhere
-	Unread    []string // see unreadShopNotices
+	Unread    []string // see UnreadShopNotices
 }
 
 // shopTasks are one shop's part of To do.
 type shopTasks struct {
 	Name    string
 	Suffix  string // of its IDs in the page; "" for the page's own merchant
-	Form    *form
-	Yours   []taskRow
+	Form    *Form
+	Yours   []TaskRow
 	Batches []batchRow // of approvals, which are not in Yours
-	Unpaid  []taskRow
-	Refused []taskRow // for an empty wallet
-	Decided []taskRow // the person's payouts that somebody approved, rejected or cancelled
+	Unpaid  []TaskRow
+	Refused []TaskRow // for an empty wallet
+	Decided []TaskRow // the person's payouts that somebody approved, rejected or cancelled
 	Reviews reviews   // of payouts that skipped approval
-	Others  []taskRow
+	Others  []TaskRow
 	More    int // that are not listed
 }
 
@@ -59,7 +59,7 @@ func (t *shopTasks) Idle() bool {
 }
 
 // Decisions are the rows of Yours and of the batches.
-func (t *shopTasks) Decisions() []taskRow {
+func (t *shopTasks) Decisions() []TaskRow {
 	all := slices.Clone(t.Yours)
 	for _, b := range t.Batches {
 		all = append(all, b.Rows...)
@@ -68,63 +68,64 @@ func (t *shopTasks) Decisions() []taskRow {
 }
 
 // Closable are the unpaid payouts that the person may decide not to pay.
-func (t *shopTasks) Closable() []taskRow {
-	return slices.DeleteFunc(slices.Clone(t.Unpaid), func(r taskRow) bool { return !r.MayClose })
+func (t *shopTasks) Closable() []TaskRow {
+	return slices.DeleteFunc(slices.Clone(t.Unpaid), func(r TaskRow) bool { return !r.MayClose })
 }
 
 // Version changes with the tasks of a list, so that other changes leave what was ticked or typed in it.
-func (t *shopTasks) Version(rows []taskRow) string {
+func (t *shopTasks) Version(rows []TaskRow) string {
 	var tasks []types.Task
 	for _, row := range rows {
 		tasks = append(tasks, row.Task)
 	}
 	text, _ := json.Marshal(tasks) // they came as JSON
-	return hashOf(string(text))
+	return HashOf(string(text))
 }
 
 // taskDepth is how much of the tasks a page has read. Each depth includes those before it.
 type taskDepth int
 
+// How much of the tasks a page reads.
 const (
-	briefTasks    taskDepth = iota // enough to count and link them
-	withRefusals                   // and those for an empty wallet, which the menu does not count
-	detailedTasks                  // enough to decide them
+	BriefTasks    taskDepth = iota // enough to count and link them
+	WithRefusals                   // and those for an empty wallet, which the menu does not count
+	DetailedTasks                  // enough to decide them
 )
 
 // whatWaits is what every page reads for the menu's number.
-func (v *visit) whatWaits() (types.Tasks, error) { return v.readTasks(briefTasks) }
+func (v *Visit) whatWaits() (types.Tasks, error) { return v.ReadTasks(BriefTasks) }
 
-// readTasks asks only if the page has not read as much already.
-func (v *visit) readTasks(depth taskDepth, opts ...client.Option) (types.Tasks, error) {
-	if v.merchant.ID() == "" {
-		v.tasks = &types.Tasks{}
-		return *v.tasks, nil
+// ReadTasks asks only if the page has not read as much already.
+func (v *Visit) ReadTasks(depth taskDepth, opts ...client.Option) (types.Tasks, error) {
+	if v.Merchant.ID() == "" {
+		v.Tasks = &types.Tasks{}
+		return *v.Tasks, nil
 	}
-	if v.tasks != nil && v.depth >= depth && len(opts) == 0 {
-		return *v.tasks, nil
+	if v.Tasks != nil && v.depth >= depth && len(opts) == 0 {
+		return *v.Tasks, nil
 	}
-	if depth >= withRefusals {
+	if depth >= WithRefusals {
 		opts = append(opts, client.WithRefusals())
 	}
-	if depth < detailedTasks {
+	if depth < DetailedTasks {
 		opts = append(opts, client.Brief())
 	}
-	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context(), opts...) // the same on every page
-	if err == nil && v.administrator != nil && tasks.Yours < tasks.Total {
+	tasks, err := cmp.Or(v.Owner, v.API).Merchant(v.Merchant.ID()).Tasks(v.Context(), opts...) // the same on every page
+	if err == nil && v.Administrator != nil && tasks.Yours < tasks.Total {
 		err = addAdministratorTasks(v, &tasks)
 	}
 	if err == nil {
-		v.tasks, v.depth = &tasks, depth
+		v.Tasks, v.depth = &tasks, depth
 	}
 	return tasks, err
 }
 
 // countRefused is the number of customers whom To do lists as refused for an empty wallet.
-func countRefused(v *visit) (n int) {
-	if !v.open(v.c.pageNamed("todo")) {
+func countRefused(v *Visit) (n int) {
+	if !v.Open(v.Console.PageNamed("todo")) {
 		return 0
 	}
-	tasks, _ := v.readTasks(withRefusals) // the menu reports a failure
+	tasks, _ := v.ReadTasks(WithRefusals) // the menu reports a failure
 	for _, t := range tasks.Tasks {
 		if t.Kind == todo.EmptyWallet {
 			n++
@@ -134,8 +135,8 @@ func countRefused(v *visit) (n int) {
 }
 
 // addAdministratorTasks marks the tasks that the owner can handle in their other role.
-func addAdministratorTasks(v *visit, tasks *types.Tasks) error {
-	other, err := v.administrator.Merchant(v.merchant.ID()).Tasks(v.Context(), client.Brief())
+func addAdministratorTasks(v *Visit, tasks *types.Tasks) error {
+	other, err := v.Administrator.Merchant(v.Merchant.ID()).Tasks(v.Context(), client.Brief())
 	for i, t := range tasks.Tasks {
 		if !t.Yours && slices.ContainsFunc(other.Tasks, func(o types.Task) bool {
 			return o.Yours && o.Kind == t.Kind && o.ID == t.ID && o.PayoutNo == t.PayoutNo
@@ -147,7 +148,7 @@ func addAdministratorTasks(v *visit, tasks *types.Tasks) error {
 	return err
 }
 
-func showTodo(v *visit) (any, error) {
+func showTodo(v *Visit) (any, error) {
 	own, err := newShopTasks(v)
 	if err != nil {
 		return nil, err
@@ -159,16 +160,16 @@ func showTodo(v *visit) (any, error) {
 	return view, nil
 }
 
-func newShopTasks(v *visit) (*shopTasks, error) {
-	tasks, err := v.readTasks(detailedTasks)
+func newShopTasks(v *Visit) (*shopTasks, error) {
+	tasks, err := v.ReadTasks(DetailedTasks)
 	if err != nil {
 		return nil, err
 	}
-	rejections, err := rejectionsByOrder(v, len(tasks.Tasks))
+	rejections, err := RejectionsByOrder(v, len(tasks.Tasks))
 	if err != nil {
 		return nil, err
 	}
-	view := &shopTasks{Name: v.shopName(), Form: v.newForm(), More: tasks.Total - len(tasks.Tasks)}
+	view := &shopTasks{Name: v.ShopName(), Form: v.NewForm(), More: tasks.Total - len(tasks.Tasks)}
 	view.sortIn(v, tasks.Tasks, rejections)
 	view.Yours, view.Others = foldBreaks(v, view.Yours), foldBreaks(v, view.Others)
 	if err := completeApprovals(v, view.Yours, rejections); err != nil {
@@ -178,7 +179,7 @@ func newShopTasks(v *visit) (*shopTasks, error) {
 		return nil, err
 	}
 	view.Yours, view.Batches = foldBatches(v, view.Yours)
-	if due := dueMonth(v); due != nil {
+	if due := DueMonth(v); due != nil {
 		view.Yours = append(view.Yours, *due)
 	}
 	noteAnswersShown(v, tasks.Tasks)
@@ -186,9 +187,9 @@ func newShopTasks(v *visit) (*shopTasks, error) {
 }
 
 // sortIn puts each task into its section.
-func (t *shopTasks) sortIn(v *visit, tasks []types.Task, rejections map[string]rejection) {
+func (t *shopTasks) sortIn(v *Visit, tasks []types.Task, rejections map[string]Rejection) {
 	for _, row := range doubtfulFirst(v, tasks) {
-		row.pin(v.pinnedMerchant())
+		row.Pin(v.PinnedMerchant())
 		switch {
 		case row.Kind == "review":
 			row.Why = cmp.Or(troubleWith(v, row.PayoutNo, tasks), row.Why, before(rejections[row.OrderNo], *row.Task.Since))
@@ -197,7 +198,7 @@ func (t *shopTasks) sortIn(v *visit, tasks []types.Task, rejections map[string]r
 			t.Unpaid = append(t.Unpaid, row)
 		case row.Kind == todo.EmptyWallet:
 			t.Refused = append(t.Refused, row)
-		case isAnswer(&row.Task):
+		case IsAnswer(&row.Task):
 			t.Decided = append(t.Decided, row)
 		case row.Yours:
 			t.Yours = append(t.Yours, row)
@@ -211,21 +212,21 @@ func (t *shopTasks) sortIn(v *visit, tasks []types.Task, rejections map[string]r
 const breaksListed = 3
 
 // foldBreaks puts one row in the place of many breaks. A customer who was paid twice keeps theirs.
-func foldBreaks(v *visit, rows []taskRow) []taskRow {
-	rest := slices.DeleteFunc(slices.Clone(rows), func(r taskRow) bool { return r.Kind == "break" && r.OtherPayout == "" })
+func foldBreaks(v *Visit, rows []TaskRow) []TaskRow {
+	rest := slices.DeleteFunc(slices.Clone(rows), func(r TaskRow) bool { return r.Kind == "break" && r.OtherPayout == "" })
 	n := len(rows) - len(rest)
 	if n <= breaksListed {
 		return rows
 	}
-	all := taskRow{What: v.say("todo.break"), Why: v.say("home.items", "n", n), Href: Root + "/finance", Next: v.say("todo.next.break"), Tone: "bad"}
+	all := TaskRow{What: v.Say("todo.break"), Why: v.Say("home.items", "n", n), Href: Root + "/finance", Next: v.Say("todo.next.break"), Tone: "bad"}
 	all.Detail = all.Why // see Version
-	all.pin(v.pinnedMerchant())
+	all.Pin(v.PinnedMerchant())
 	return append(rest, all)
 }
 
 // actOnTask runs the action of the pressed button, and returns where to go on.
-func actOnTask(v *visit) (next string, err error) {
-	switch v.action() {
+func actOnTask(v *Visit) (next string, err error) {
+	switch v.Action() {
 	case "take_over":
 		return takeOver(v, v.PostFormValue("payout"))
 	case "approve", "reject", "cancel":
@@ -233,50 +234,50 @@ func actOnTask(v *visit) (next string, err error) {
 	case "approve_batch":
 		return approveBatch(v)
 	case "reject_batch":
-		return todoAddress, rejectBatch(v)
+		return TodoAddress, rejectBatch(v)
 	case "close_unpaid":
-		return todoAddress, closeUnpaid(v, v.PostForm["unpaid"])
+		return TodoAddress, CloseUnpaid(v, v.PostForm["unpaid"])
 	}
-	return todoAddress, closeTask(v)
+	return TodoAddress, CloseTask(v)
 }
 
-// closeTask ends a break, a finding or reviews.
-func closeTask(v *visit) error {
+// CloseTask ends a break, a finding or reviews.
+func CloseTask(v *Visit) error {
 	id, why := v.PostFormValue("id"), v.PostFormValue("why")
-	c := confirmation{Action: v.action(), Facts: []keyValue{{v.say("todo." + v.action()), id}, v.entered("todo.why", "why")}}
-	switch v.action() {
+	c := Confirmation{Action: v.Action(), Facts: []KeyValue{{Key: v.Say("todo." + v.Action()), Value: id}, v.Entered("todo.why", "why")}}
+	switch v.Action() {
 	case "review":
 		if order := v.PostFormValue("refund_of"); order != "" {
-			refunded := types.Money{Amount: v.text("refund_shown"), Currency: v.about.Profile.Currency}
-			_, err := v.merchant.ReviewRefund(v.Context(), types.RefundReview{OrderNo: order, Refunded: refunded}, v.key(""))
+			refunded := types.Money{Amount: v.Text("refund_shown"), Currency: v.About.Profile.Currency}
+			_, err := v.Merchant.ReviewRefund(v.Context(), types.RefundReview{OrderNo: order, Refunded: refunded}, v.Key(""))
 			return err
 		}
 		if len(v.PostForm["reviewed"]) == 0 {
-			return v.wrong("todo.review.none")
+			return v.Wrong("todo.review.none")
 		}
-		_, err := v.merchant.Review(v.Context(), v.PostForm["reviewed"], v.key(""))
+		_, err := v.Merchant.Review(v.Context(), v.PostForm["reviewed"], v.Key(""))
 		return err
 	case "finding":
-		if err := v.confirm(c); err != nil {
+		if err := v.Confirm(c); err != nil {
 			return err
 		}
-		_, err := v.merchant.CloseFinding(v.Context(), id, why, v.key(id))
+		_, err := v.Merchant.CloseFinding(v.Context(), id, why, v.Key(id))
 		return err
 	case "break":
 		resolution := v.PostFormValue("resolution")
 		if resolution == "" {
-			return v.wrongField("resolution", "todo.resolution.missing")
+			return v.WrongField("resolution", "todo.resolution.missing")
 		}
-		c.Facts = append(c.Facts, v.fact("resolution", v.label(explain.Resolution, resolution)))
-		err := v.confirm(c)
+		c.Facts = append(c.Facts, v.Fact("resolution", v.Label(explain.Resolution, resolution)))
+		err := v.Confirm(c)
 		if no := v.PostFormValue("payout"); no != "" {
-			err = confirmPayout(v, no, c)
+			err = ConfirmPayout(v, no, c)
 		}
 		if err != nil {
 			return err
 		}
-		_, err = v.merchant.CloseBreak(v.Context(), id, types.BreakClose{Resolution: resolution, Note: why}, v.key(id))
+		_, err = v.Merchant.CloseBreak(v.Context(), id, types.BreakClose{Resolution: resolution, Note: why}, v.Key(id))
 		return err
 	}
-	return v.wrong("problem.action")
+	return v.Wrong("problem.action")
 }

@@ -14,28 +14,28 @@ import (
 // answersKept is the longest that the API lists an answer.
 const answersKept = 7 * 24 * time.Hour
 
-// isAnswer reports whether a task only says what somebody decided about the person's request.
-func isAnswer(t *types.Task) bool {
+// IsAnswer reports whether a task only says what somebody decided about the person's request.
+func IsAnswer(t *types.Task) bool {
 	decided := t.Kind == "approved" || t.Kind == "rejected" || t.Kind == "cancelled" || t.Kind == "dismissed" || t.Kind == "upheld"
 	return decided && !t.Unpaid
 }
 
-// answersCookie has the time of the newest answer that was shown. Colleagues may share a browser.
-func (v *visit) answersCookie() string {
-	return "amends_seen_" + hashOf(v.merchant.ID()+"\n"+v.caller.Subject)
+// AnswersCookie has the time of the newest answer that was shown. Colleagues may share a browser.
+func (v *Visit) AnswersCookie() string {
+	return "amends_seen_" + HashOf(v.Merchant.ID()+"\n"+v.Caller.Subject)
 }
 
-// newAnswers counts the answers that were not shown yet, and returns the newest one's time in microseconds.
-func (v *visit) newAnswers(tasks []types.Task) (n int, newest int64) {
-	if v.showsAnswers {
+// NewAnswers counts the answers that were not shown yet, and returns the newest one's time in microseconds.
+func (v *Visit) NewAnswers(tasks []types.Task) (n int, newest int64) {
+	if v.ShowsAnswers {
 		return 0, 0
 	}
 	var seen int64
-	if k, err := cookieOf(v.Request, v.answersCookie()); err == nil {
+	if k, err := CookieOf(v.Request, v.AnswersCookie()); err == nil {
 		seen, _ = strconv.ParseInt(k.Value, 10, 64) // a malformed one has seen nothing
 	}
 	for _, t := range tasks {
-		if isAnswer(&t) && !t.Yours && t.Since != nil && t.Since.UnixMicro() > seen {
+		if IsAnswer(&t) && !t.Yours && t.Since != nil && t.Since.UnixMicro() > seen {
 			n++
 			newest = max(newest, t.Since.UnixMicro())
 		}
@@ -43,13 +43,13 @@ func (v *visit) newAnswers(tasks []types.Task) (n int, newest int64) {
 	return n, newest
 }
 
-func noteAnswersShown(v *visit, tasks []types.Task) {
-	n, newest := v.newAnswers(tasks)
-	v.showsAnswers = true
+func noteAnswersShown(v *Visit, tasks []types.Task) {
+	n, newest := v.NewAnswers(tasks)
+	v.ShowsAnswers = true
 	if n == 0 {
 		return
 	}
-	k := cookie(v.Request, v.answersCookie(), strconv.FormatInt(newest, 10))
+	k := Cookie(v.Request, v.AnswersCookie(), strconv.FormatInt(newest, 10))
 	k.MaxAge = int(answersKept / time.Second)
-	http.SetCookie(v.w, k)
+	http.SetCookie(v.Writer, k)
 }

@@ -13,7 +13,7 @@ import (
 const approvalsInList = 20
 
 // completeApprovals loads the photos and accounts of the approvals that the user can decide in the list.
-func completeApprovals(v *visit, rows []taskRow, rejections map[string]rejection) error {
+func completeApprovals(v *Visit, rows []TaskRow, rejections map[string]Rejection) error {
 	shown := 0
 	for i := range rows {
 		row := &rows[i]
@@ -33,10 +33,10 @@ func completeApprovals(v *visit, rows []taskRow, rejections map[string]rejection
 		if err := addClosings(row, v); err != nil {
 			return err
 		}
-		if rejections[row.OrderNo].text == "" {
+		if rejections[row.OrderNo].Text == "" {
 			continue
 		}
-		rejection, err := lastRejection(v, row.OrderNo) // with its reason
+		rejection, err := LastRejection(v, row.OrderNo) // with its reason
 		if err != nil {
 			return err
 		}
@@ -49,8 +49,8 @@ func completeApprovals(v *visit, rows []taskRow, rejections map[string]rejection
 const obstaclesInList = 50
 
 // explainObstacles says why the person cannot approve a payout: a rule refuses it, or it is somebody else's to decide.
-func explainObstacles(v *visit, rows []taskRow) error {
-	isOwner, asked := v.caller.Role == string(domain.RoleOwner), 0
+func explainObstacles(v *Visit, rows []TaskRow) error {
+	isOwner, asked := v.Caller.Role == string(domain.RoleOwner), 0
 	for i := 0; i < len(rows) && asked < obstaclesInList; i++ {
 		row := &rows[i]
 		reserved := isOwner && row.Kind == "approval" && !row.Yours
@@ -59,32 +59,32 @@ func explainObstacles(v *visit, rows []taskRow) error {
 			continue
 		}
 		asked++
-		p, err := v.merchant.Payout(v.Context(), row.PayoutNo)
+		p, err := v.Merchant.Payout(v.Context(), row.PayoutNo)
 		switch {
 		case err != nil:
 			return err
 		case p.Waiting == nil: // it has just been decided
 		case len(p.Waiting.BlockedBy) > 0:
-			row.Why = v.say("todo.approval.blocked.why", "why", v.rule(&p.Waiting.BlockedBy[0]).What)
+			row.Why = v.Say("todo.approval.blocked.why", "why", v.Rule(&p.Waiting.BlockedBy[0]).What)
 		case !row.Blocked:
-			row.Why = otherApprover(v, p.Waiting, v.isCaller(p.RequestedBy))
+			row.Why = OtherApprover(v, p.Waiting, v.IsCaller(p.RequestedBy))
 		}
 	}
 	return nil
 }
 
 // explainClosing gives the reason of a decision not to pay, which approving would overrule.
-func explainClosing(r *taskRow, v *visit) error {
+func explainClosing(r *TaskRow, v *Visit) error {
 	for i, f := range domain.Each(r.Task.Over) {
 		if f.Rule != string(domain.RuleReplacementAtRisk) || f.Name != "closed" {
 			continue
 		}
-		p, err := v.merchant.Payout(v.Context(), f.Earlier)
+		p, err := v.Merchant.Payout(v.Context(), f.Earlier)
 		if err != nil {
 			return err
 		}
 		if p.Closed != nil {
-			r.Over[i].What = v.say("unpaid.closed", "who", who(v, p.Closed.By), "why", p.Closed.Why)
+			r.Over[i].What = v.Say("unpaid.closed", "who", Who(v, p.Closed.By), "why", p.Closed.Why)
 		}
 	}
 	return nil
@@ -92,53 +92,53 @@ func explainClosing(r *taskRow, v *visit) error {
 
 // addClosings names the closed payouts that a request comes on top of. Their customer may have been
 // compensated in another way.
-func addClosings(r *taskRow, v *visit) error {
-	for some := range slices.Chunk(domain.Each(r.AdditionalTo), payoutsPerFilter) {
-		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: payoutsPerFilter})
+func addClosings(r *TaskRow, v *Visit) error {
+	for some := range slices.Chunk(domain.Each(r.AdditionalTo), PayoutsPerFilter) {
+		page, err := v.Merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: some}, client.Page{Limit: PayoutsPerFilter})
 		if err != nil {
 			return err
 		}
 		for _, p := range page.Payouts {
 			if p.Closed != nil {
-				money, _ := showMoney(p.Money) // the API wrote it
-				r.Closings = append(r.Closings, v.say("todo.approval.closed", "money", money, "why", p.Closed.Why))
+				money, _ := ShowMoney(p.Money) // the API wrote it
+				r.Closings = append(r.Closings, v.Say("todo.approval.closed", "money", money, "why", p.Closed.Why))
 			}
 		}
 	}
 	return nil
 }
 
-func addEvidence(r *taskRow, v *visit) error {
+func addEvidence(r *TaskRow, v *Visit) error {
 	if r.Attachments > 0 {
-		files, err := attachments(v, r.PayoutNo, "", false)
+		files, err := Attachments(v, r.PayoutNo, "", false)
 		if err != nil {
 			return err
 		}
 		r.Pictures = files.Pictures()
 		r.Attachments -= len(r.Pictures)
 	}
-	if r.Replaces == "" && !r.namesAccount {
+	if r.Replaces == "" && !r.NamesAccount {
 		return nil
 	}
-	p, err := v.merchant.Payout(v.Context(), r.PayoutNo)
+	p, err := v.Merchant.Payout(v.Context(), r.PayoutNo)
 	if err != nil {
 		return err
 	}
 	r.Payout = &p
-	earlier, err := picturesOfReplaced(v, &p)
+	earlier, err := PicturesOfReplaced(v, &p)
 	r.Pictures = append(r.Pictures, earlier...)
 	return err
 }
 
 // decideInList approves or rejects the payout of a row, and returns where to go on.
-func decideInList(v *visit) (next string, err error) {
+func decideInList(v *Visit) (next string, err error) {
 	no := v.PostFormValue("payout")
 	if err := checkRowIsCurrent(v, no); err != nil {
 		return "", err
 	}
-	act := actOnPayment
-	if v.action() == "approve" { // its row is the confirmation
-		act = decidePayment
+	act := ActOnPayment
+	if v.Action() == "approve" { // its row is the confirmation
+		act = DecidePayment
 	}
 	answer, err := act(v, no)
 	if client.IsRefusal(err) { // approving may have found a larger excess
@@ -154,51 +154,51 @@ func decideInList(v *visit) (next string, err error) {
 
 // takeOver cancels a removed agent's request, and returns the Pay form that replaces it. Its customer is
 // listed as unpaid until that form is sent.
-func takeOver(v *visit, no string) (next string, err error) {
-	p, err := v.merchant.Payout(v.Context(), no)
+func takeOver(v *Visit, no string) (next string, err error) {
+	p, err := v.Merchant.Payout(v.Context(), no)
 	if err != nil {
 		return "", err
 	}
 	orphaned := p.Waiting != nil && p.Waiting.RequesterRemoved
 	if !orphaned && p.Status != string(domain.Cancelled) { // the row is out of date
-		return "", v.wrong("todo.take_over.late", "state", v.label(explain.State, p.Status))
+		return "", v.Wrong("todo.take_over.late", "state", v.Label(explain.State, p.Status))
 	}
-	_, err = v.merchant.CancelStillUnpaid(v.Context(), no, "", v.key("take-over-"+no))
-	return withMerchant(payAgainAddress(p.OrderNo, no), v.merchant.ID()), err
+	_, err = v.Merchant.CancelStillUnpaid(v.Context(), no, "", v.Key("take-over-"+no))
+	return WithMerchant(PayAgainAddress(p.OrderNo, no), v.Merchant.ID()), err
 }
 
 // afterApproval is the payout's page if its code comes to this user, and otherwise To do.
-func afterApproval(v *visit, no, status string) string {
+func afterApproval(v *Visit, no, status string) string {
 	if status != string(domain.AwaitingSMS) {
-		return todoAddress
+		return TodoAddress
 	}
-	p, err := v.merchant.Payout(v.Context(), no)
-	if err == nil && p.Waiting != nil && (v.isCaller(p.RequestedBy) || isApprover(v, p.Waiting)) {
-		return payoutAddress(no)
+	p, err := v.Merchant.Payout(v.Context(), no)
+	if err == nil && p.Waiting != nil && (v.IsCaller(p.RequestedBy) || IsApprover(v, p.Waiting)) {
+		return PayoutAddress(no)
 	}
-	return todoAddress // it is approved, whatever the query did
+	return TodoAddress // it is approved, whatever the query did
 }
 
 // checkRowIsCurrent refuses an approval whose limits or order are no longer as its row showed them.
-func checkRowIsCurrent(v *visit, no string) error {
-	if v.action() != "approve" {
+func checkRowIsCurrent(v *Visit, no string) error {
+	if v.Action() != "approve" {
 		return nil
 	}
-	p, err := v.merchant.Payout(v.Context(), no)
+	p, err := v.Merchant.Payout(v.Context(), no)
 	if err != nil || p.Waiting == nil || p.Waiting.For != "approval" { // then the ledger answers
 		return err
 	}
 	if p.Waiting.RequesterRemoved {
-		return v.wrong("todo.removed")
+		return v.Wrong("todo.removed")
 	}
 	waiting, err := currentApprovals(v)
 	if err != nil {
 		return err
 	}
 	t, waits := waiting[no]
-	if waits && p.Waiting.Figures == v.PostFormValue("shown") && (taskRow{Task: t}).OrderShown() == v.PostFormValue("order_shown") {
+	if waits && p.Waiting.Figures == v.PostFormValue("shown") && (TaskRow{Task: t}).OrderShown() == v.PostFormValue("order_shown") {
 		return nil
 	}
-	money, _ := showMoney(p.Money) // the API wrote it
-	return v.wrong("todo.approval.changed", "money", money, "order", p.OrderNo)
+	money, _ := ShowMoney(p.Money) // the API wrote it
+	return v.Wrong("todo.approval.changed", "money", money, "order", p.OrderNo)
 }

@@ -13,7 +13,7 @@ import (
 
 // batchRow stands for the payouts of one batch that the person can approve.
 type batchRow struct {
-	Rows  []taskRow // in the batch's order
+	Rows  []TaskRow // in the batch's order
 	Total types.Money
 	Why   []string // that they need approval, each once
 
@@ -21,32 +21,32 @@ type batchRow struct {
 }
 
 // First has what the rows share.
-func (b batchRow) First() taskRow { return b.Rows[0] }
+func (b batchRow) First() TaskRow { return b.Rows[0] }
 
 // Pays reports whether no code follows any of the approvals.
 func (b batchRow) Pays() bool {
-	return !slices.ContainsFunc(b.Rows, func(r taskRow) bool { return !r.ApprovalPays })
+	return !slices.ContainsFunc(b.Rows, func(r TaskRow) bool { return !r.ApprovalPays })
 }
 
 // Tick is the value of a row's box in a batch. It changes with anything that the row says.
-func (r taskRow) Tick() string { return r.PayoutNo + " " + r.Figures + " " + r.OrderShown() }
+func (r TaskRow) Tick() string { return r.PayoutNo + " " + r.Figures + " " + r.OrderShown() }
 
 // needsOwnLook reports whether an approval has a warning that a batch's single line would hide.
-func needsOwnLook(r taskRow) bool {
+func needsOwnLook(r TaskRow) bool {
 	ofOrder := r.RefundOpen || r.OrderRefunded != nil || r.OtherPayouts != nil || r.Rejection != ""
 	toCheck := len(r.Typed) > 0 || r.Check != ""
 	return r.Blocked || ofOrder || toCheck || len(r.Doubts()) > 0
 }
 
 // foldBatches takes the plain approvals of each batch out of the rows, if it has several.
-func foldBatches(v *visit, rows []taskRow) (rest []taskRow, batches []batchRow) {
-	keyOf := func(r taskRow) string {
+func foldBatches(v *Visit, rows []TaskRow) (rest []TaskRow, batches []batchRow) {
+	keyOf := func(r TaskRow) string {
 		if !r.Decide || r.Batch == "" || needsOwnLook(r) {
 			return ""
 		}
 		return r.Task.By + "\n" + r.Batch
 	}
-	members := map[string][]taskRow{}
+	members := map[string][]TaskRow{}
 	for _, r := range rows {
 		members[keyOf(r)] = append(members[keyOf(r)], r)
 	}
@@ -61,8 +61,8 @@ func foldBatches(v *visit, rows []taskRow) (rest []taskRow, batches []batchRow) 
 	return rest, batches
 }
 
-func newBatchRow(v *visit, rows []taskRow) batchRow {
-	b := batchRow{Rows: slices.SortedFunc(slices.Values(rows), func(a, b taskRow) int { return cmp.Compare(a.BatchRow, b.BatchRow) })}
+func newBatchRow(v *Visit, rows []TaskRow) batchRow {
+	b := batchRow{Rows: slices.SortedFunc(slices.Values(rows), func(a, b TaskRow) int { return cmp.Compare(a.BatchRow, b.BatchRow) })}
 	var amounts []types.Money
 	for _, r := range b.Rows {
 		amounts = append(amounts, *r.Money)
@@ -72,10 +72,10 @@ func newBatchRow(v *visit, rows []taskRow) batchRow {
 			}
 		}
 	}
-	b.Reasons = b.summary(func(r taskRow) string { return explain.ReasonLabel(v.lang, r.Reason, r.ReasonLabel) })
-	b.Items = b.summary(func(r taskRow) string { return r.Item })
-	b.Notes = b.summary(func(r taskRow) string { return r.InternalNote })
-	b.Total = sumAmounts(v, amounts)
+	b.Reasons = b.summary(func(r TaskRow) string { return explain.ReasonLabel(v.Lang, r.Reason, r.ReasonLabel) })
+	b.Items = b.summary(func(r TaskRow) string { return r.Item })
+	b.Notes = b.summary(func(r TaskRow) string { return r.InternalNote })
+	b.Total = SumAmounts(v, amounts)
 	return b
 }
 
@@ -83,7 +83,7 @@ func newBatchRow(v *visit, rows []taskRow) batchRow {
 const valuesInSummary = 2
 
 // summary names the first distinct values of the rows.
-func (b batchRow) summary(of func(taskRow) string) string {
+func (b batchRow) summary(of func(TaskRow) string) string {
 	var values []string
 	for _, r := range b.Rows {
 		if value := of(r); value != "" && !slices.Contains(values, value) {
@@ -97,8 +97,8 @@ func (b batchRow) summary(of func(taskRow) string) string {
 }
 
 // currentApprovals returns the tasks by their payouts.
-func currentApprovals(v *visit) (map[string]types.Task, error) {
-	tasks, err := cmp.Or(v.owner, v.api).Merchant(v.merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
+func currentApprovals(v *Visit) (map[string]types.Task, error) {
+	tasks, err := cmp.Or(v.Owner, v.API).Merchant(v.Merchant.ID()).Tasks(v.Context()) // whatWaits would keep them for the next page
 	if err != nil {
 		return nil, err
 	}
@@ -112,21 +112,21 @@ func currentApprovals(v *visit) (map[string]types.Task, error) {
 }
 
 // approveBatch approves the ticked payouts that are still as their rows showed them, and returns where to go on.
-func approveBatch(v *visit) (next string, err error) {
+func approveBatch(v *Visit) (next string, err error) {
 	ticked := v.PostForm["ticked"]
 	if len(ticked) == 0 {
-		return "", v.wrong("todo.batch.none")
+		return "", v.Wrong("todo.batch.none")
 	}
 	waiting, err := currentApprovals(v)
 	if err != nil {
 		return "", err
 	}
-	next, changed := todoAddress, 0
+	next, changed := TodoAddress, 0
 	for _, tick := range ticked {
 		no, _, _ := strings.Cut(tick, " ")
 		t, waits := waiting[no]
 		if !waits { // somebody has decided it, or the form was sent twice
-			p, err := v.merchant.Payout(v.Context(), no)
+			p, err := v.Merchant.Payout(v.Context(), no)
 			if err != nil {
 				return "", err
 			}
@@ -135,30 +135,30 @@ func approveBatch(v *visit) (next string, err error) {
 			}
 			continue
 		}
-		if (taskRow{Task: t}).Tick() != tick {
+		if (TaskRow{Task: t}).Tick() != tick {
 			changed++
 			continue
 		}
-		answer, err := decider(v, no).ApproveFigures(v.Context(), no, t.Figures, "", v.key(no))
+		answer, err := Decider(v, no).ApproveFigures(v.Context(), no, t.Figures, "", v.Key(no))
 		switch {
 		case client.IsRefusal(err):
 			changed++
 		case err != nil:
 			return "", err
-		case next == todoAddress:
+		case next == TodoAddress:
 			next = afterApproval(v, no, answer.Value.Status)
 		}
 	}
 	if changed > 0 {
-		return "", v.wrong("todo.batch.changed", "n", changed)
+		return "", v.Wrong("todo.batch.changed", "n", changed)
 	}
 	return next, nil
 }
 
 // rejectBatch rejects the ticked payouts that still wait, and fails if somebody has decided another.
-func rejectBatch(v *visit) error {
+func rejectBatch(v *Visit) error {
 	if len(v.PostForm["ticked"]) == 0 {
-		return v.wrong("todo.batch.none")
+		return v.Wrong("todo.batch.none")
 	}
 	waiting, err := currentApprovals(v)
 	if err != nil {
@@ -175,14 +175,14 @@ func rejectBatch(v *visit) error {
 		}
 	}
 	if len(amounts) > 0 {
-		facts := []keyValue{{v.say("todo.approval"), v.say("todo.batch", "n", len(numbers))}, v.entered("payment.why", "why")}
-		if err := v.confirm(confirmation{Action: "reject_batch", Amount: new(sumAmounts(v, amounts)), Danger: true, Facts: facts}); err != nil {
+		facts := []KeyValue{{Key: v.Say("todo.approval"), Value: v.Say("todo.batch", "n", len(numbers))}, v.Entered("payment.why", "why")}
+		if err := v.Confirm(Confirmation{Action: "reject_batch", Amount: new(SumAmounts(v, amounts)), Danger: true, Facts: facts}); err != nil {
 			return err
 		}
 	}
 	// Of the decided ones, the ledger tells a repeated form from one that came after somebody's approval.
 	for _, no := range slices.Concat(numbers, decided) {
-		if _, err := decider(v, no).Reject(v.Context(), no, v.text("why"), v.key("reject-"+no)); err != nil {
+		if _, err := Decider(v, no).Reject(v.Context(), no, v.Text("why"), v.Key("reject-"+no)); err != nil {
 			return err
 		}
 	}

@@ -14,25 +14,25 @@ import (
 )
 
 // requestBatch has the agent request payouts of 60.00, which all need approval, on the orders b1, b2 and so on.
-func requestBatch(s *clearingSite, n int) (numbers []string) {
-	s.t.Helper()
+func requestBatch(s *ClearingSite, n int) (numbers []string) {
+	s.T.Helper()
 	var rows []types.BatchRequest
 	for i := range n {
 		order := fmt.Sprint("b", i+1)
-		s.must(nil, s.platform().PutOrder(s.t.Context(), order, types.OrderFacts{State: "completed", Customer: "buyer-" + order, Payee: fmt.Sprintf("bank:62000000000001%02d, 林梅", i), Total: apitest.CNY("150.00")}))
+		s.Must(nil, s.Platform().PutOrder(s.T.Context(), order, types.OrderFacts{State: "completed", Customer: "buyer-" + order, Payee: fmt.Sprintf("bank:62000000000001%02d, 林梅", i), Total: apitest.CNY("150.00")}))
 		rows = append(rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{OrderNo: order, Money: apitest.CNY("60.00"), Reason: "price_difference", Entry: "batch"}})
 	}
 	return sendBatch(s, rows)
 }
 
 // sendBatch requests payouts as the agent, and enters their code.
-func sendBatch(s *clearingSite, rows []types.BatchRequest) (numbers []string) {
-	s.t.Helper()
+func sendBatch(s *ClearingSite, rows []types.BatchRequest) (numbers []string) {
+	s.T.Helper()
 	amy := s.As(apitest.Agent).Merchant("m1")
-	asked, err := amy.Batch(s.t.Context(), rows)
-	s.must(nil, err)
-	stands, err := amy.BatchStands(s.t.Context(), asked.Key, len(rows))
-	s.must(nil, err)
+	asked, err := amy.Batch(s.T.Context(), rows)
+	s.Must(nil, err)
+	stands, err := amy.BatchStands(s.T.Context(), asked.Key, len(rows))
+	s.Must(nil, err)
 	var awaitCode []string
 	for _, p := range stands.Payouts {
 		numbers = append(numbers, p.PayoutNo)
@@ -41,22 +41,22 @@ func sendBatch(s *clearingSite, rows []types.BatchRequest) (numbers []string) {
 		}
 	}
 	if awaitCode != nil { // an earlier code may cover them
-		code, err := s.Code(s.t.Context(), awaitCode[0])
-		s.must(nil, err)
-		s.must(amy.ConfirmAll(s.t.Context(), awaitCode, code))
+		code, err := s.Code(s.T.Context(), awaitCode[0])
+		s.Must(nil, err)
+		s.Must(amy.ConfirmAll(s.T.Context(), awaitCode, code))
 	}
 	return numbers
 }
 
 func TestBatchIsOneRow(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	numbers := requestBatch(s, 11)
-	page := s.wang.get(todoAddress)
-	page.has(t, english("todo.batch", "n", 11), "¥660.00")
-	page.lacks(t, `value="approve"`)
+	page := s.Wang.Get(TodoAddress)
+	page.Has(t, English("todo.batch", "n", 11), "¥660.00")
+	page.Lacks(t, `value="approve"`)
 	form := []string{"key", client.NewKey(), "merchant", "m1", "do", "approve_batch"}
-	for i, box := range regexp.MustCompile(`name="ticked" value="([^"]+)"`).FindAllStringSubmatch(page.html, -1) {
+	for i, box := range regexp.MustCompile(`name="ticked" value="([^"]+)"`).FindAllStringSubmatch(page.HTML, -1) {
 		if !strings.HasPrefix(box[1], numbers[i]) {
 			t.Fatalf("row %d is %s, want %s", i+1, box[1], numbers[i])
 		}
@@ -65,81 +65,81 @@ func TestBatchIsOneRow(t *testing.T) {
 		}
 	}
 	refunded := types.OrderFacts{State: "completed", Customer: "buyer-b2", Payee: "bank:6200000000000101, 林梅", Total: apitest.CNY("150.00"), Refunded: new(apitest.CNY("10.00"))}
-	s.must(nil, s.platform().PutOrder(t.Context(), "b2", refunded))
-	s.wang.post(todoAddress, form...).has(t, english("todo.batch.changed", "n", 1))
+	s.Must(nil, s.Platform().PutOrder(t.Context(), "b2", refunded))
+	s.Wang.Post(TodoAddress, form...).Has(t, English("todo.batch.changed", "n", 1))
 	for i, no := range numbers {
 		want := "PAID"
 		if i < 2 {
 			want = "AWAITING_APPROVAL"
 		}
-		poll.Until(t, fmt.Sprint("row ", i+1, " is ", want), func() bool { return s.payout(no).Status == want })
+		poll.Until(t, fmt.Sprint("row ", i+1, " is ", want), func() bool { return s.Payout(no).Status == want })
 	}
-	if singles := strings.Count(s.wang.get(todoAddress).html, `value="approve"`); singles != 2 {
+	if singles := strings.Count(s.Wang.Get(TodoAddress).HTML, `value="approve"`); singles != 2 {
 		t.Errorf("%d payouts are left to approve", singles)
 	}
 }
 
 func TestTellingTheCustomerEndsTheRow(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	numbers := requestBatch(s, 2)
-	s.must(s.owner().Approve(t.Context(), numbers[0], ""))
-	poll.Until(t, "it is paid", func() bool { return s.payout(numbers[0]).Status == "PAID" })
-	phone := s.upToDate(apitest.Agent)
-	phone.get(todoAddress).has(t, english("todo.next.tell"))
-	s.wang.get(payoutAddress(numbers[0])).lacks(t, `id="informed"`)
-	s.amy.pressOn(s.amy.get(payoutAddress(numbers[0])), "informed").lacks(t, english("todo.next.tell"))
-	s.upToDate(apitest.Agent).get(todoAddress).lacks(t, english("todo.next.tell"))
-	s.amy.get(payoutAddress(numbers[0])).lacks(t, `id="informed"`)
+	s.Must(s.Owner().Approve(t.Context(), numbers[0], ""))
+	poll.Until(t, "it is paid", func() bool { return s.Payout(numbers[0]).Status == "PAID" })
+	phone := s.UpToDate(apitest.Agent)
+	phone.Get(TodoAddress).Has(t, English("todo.next.tell"))
+	s.Wang.Get(PayoutAddress(numbers[0])).Lacks(t, `id="informed"`)
+	s.Amy.PressOn(s.Amy.Get(PayoutAddress(numbers[0])), "informed").Lacks(t, English("todo.next.tell"))
+	s.UpToDate(apitest.Agent).Get(TodoAddress).Lacks(t, English("todo.next.tell"))
+	s.Amy.Get(PayoutAddress(numbers[0])).Lacks(t, `id="informed"`)
 }
 
 func TestBatchIsRejectedAsTicked(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	numbers := requestBatch(s, 3)
-	question := s.wang.act(todoAddress, "reject_batch", "ticked", numbers[0], "ticked", numbers[1], "why", "the wrong week")
-	question.has(t, "¥120.00")
+	question := s.Wang.Act(TodoAddress, "reject_batch", "ticked", numbers[0], "ticked", numbers[1], "why", "the wrong week")
+	question.Has(t, "¥120.00")
 	for range 2 { // a double click
-		s.wang.confirmed(question).has(t, english("saved.todo.reject_batch"))
+		s.Wang.Confirmed(question).Has(t, English("saved.todo.reject_batch"))
 	}
 	for i, want := range []string{"REJECTED", "REJECTED", "AWAITING_APPROVAL"} {
-		if got := s.payout(numbers[i]).Status; got != want {
+		if got := s.Payout(numbers[i]).Status; got != want {
 			t.Errorf("row %d is %s, want %s", i+1, got, want)
 		}
 	}
-	s.upToDate(apitest.Agent).get(todoAddress).has(t, "the wrong week", `data-copy="b1"`)
-	s.must(s.owner().Approve(t.Context(), numbers[2], ""))
-	s.wang.act(todoAddress, "reject_batch", "ticked", numbers[2]).has(t, `class="problem"`)
+	s.UpToDate(apitest.Agent).Get(TodoAddress).Has(t, "the wrong week", `data-copy="b1"`)
+	s.Must(s.Owner().Approve(t.Context(), numbers[2], ""))
+	s.Wang.Act(TodoAddress, "reject_batch", "ticked", numbers[2]).Has(t, `class="problem"`)
 }
 
 func TestRejectingABatchReportsAColleaguesApproval(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	numbers := requestBatch(s, 2)
-	s.must(s.owner().Approve(t.Context(), numbers[0], ""))
-	page := s.wang.confirmed(s.wang.act(todoAddress, "reject_batch", "ticked", numbers[0], "ticked", numbers[1]))
-	page.has(t, `class="problem"`, numbers[0])
-	if got := s.payout(numbers[1]).Status; got != "REJECTED" {
+	s.Must(s.Owner().Approve(t.Context(), numbers[0], ""))
+	page := s.Wang.Confirmed(s.Wang.Act(TodoAddress, "reject_batch", "ticked", numbers[0], "ticked", numbers[1]))
+	page.Has(t, `class="problem"`, numbers[0])
+	if got := s.Payout(numbers[1]).Status; got != "REJECTED" {
 		t.Errorf("the waiting payout is %s", got)
 	}
 }
 
 func TestBatchHidesNoSharedHolder(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	var rows []types.BatchRequest
 	for i, holder := range []string{"张伟", "张伟", "王芳", "孙丽"} {
 		order := fmt.Sprint("b", i)
-		s.addOrderWithoutAccount(order, "buyer-"+order)
+		s.AddOrderWithoutAccount(order, "buyer-"+order)
 		rows = append(rows, types.BatchRequest{PayoutRequest: types.PayoutRequest{
 			OrderNo: order, Money: apitest.CNY("60.00"), Reason: "quality", Entry: "batch", Payee: fmt.Sprintf("bank:62000000000001%02d, %s", i, holder),
 		}})
 	}
 	sendBatch(s, rows)
-	page := s.wang.get(todoAddress)
-	page.has(t, english("todo.batch", "n", 2))
-	for _, words := range []string{english("todo.same_holder", "n", 1), english(doubtPerson)} {
-		if n := strings.Count(page.html, words); n != 2 {
+	page := s.Wang.Get(TodoAddress)
+	page.Has(t, English("todo.batch", "n", 2))
+	for _, words := range []string{English("todo.same_holder", "n", 1), English("todo.doubt.person")} {
+		if n := strings.Count(page.HTML, words); n != 2 {
 			t.Errorf("%d rows say %q", n, words)
 		}
 	}
@@ -147,9 +147,9 @@ func TestBatchHidesNoSharedHolder(t *testing.T) {
 
 func TestApprovingABatchReportsAColleaguesRejection(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	numbers := requestBatch(s, 2)
-	page := s.wang.get(todoAddress)
-	s.must(s.owner().Reject(t.Context(), numbers[0], "too much"))
-	s.wang.pressOn(page, "approve_batch").has(t, english("todo.batch.changed", "n", 1))
+	page := s.Wang.Get(TodoAddress)
+	s.Must(s.Owner().Reject(t.Context(), numbers[0], "too much"))
+	s.Wang.PressOn(page, "approve_batch").Has(t, English("todo.batch.changed", "n", 1))
 }

@@ -32,7 +32,7 @@ func doubtOf(f types.Failure) string {
 }
 
 // Doubts are the headings of a row that may pay twice, pay the wrong person, or rest on a false order.
-func (r taskRow) Doubts() (all []string) {
+func (r TaskRow) Doubts() (all []string) {
 	if r.OtherPayout != "" || r.asksAbout(doubtTwice, r.mayPayTwice()) {
 		all = append(all, doubtTwice)
 	}
@@ -49,10 +49,10 @@ func (r taskRow) Doubts() (all []string) {
 }
 
 // doubtfulFirst makes the rows of tasks, and otherwise keeps their order.
-func doubtfulFirst(v *visit, tasks []types.Task) []taskRow {
-	var doubtful, routine []taskRow
+func doubtfulFirst(v *Visit, tasks []types.Task) []TaskRow {
+	var doubtful, routine []TaskRow
 	for _, t := range tasks {
-		if row := newTaskRow(v, t); row.Doubts() != nil {
+		if row := NewTaskRow(v, t); row.Doubts() != nil {
 			doubtful = append(doubtful, row)
 		} else {
 			routine = append(routine, row)
@@ -62,22 +62,22 @@ func doubtfulFirst(v *visit, tasks []types.Task) []taskRow {
 }
 
 // asksAbout reports whether the person has to settle a doubt, which a rule or another sign has raised.
-func (r taskRow) asksAbout(doubt string, hasSign bool) bool {
+func (r TaskRow) asksAbout(doubt string, hasSign bool) bool {
 	raised := hasSign || slices.ContainsFunc(domain.Each(r.Task.Over), func(f types.Failure) bool { return doubtOf(f) == doubt })
 	decides := r.Yours || r.Kind == todo.EmptyWallet
 	return decides && raised
 }
 
-func (r taskRow) mayPayTwice() bool {
+func (r TaskRow) mayPayTwice() bool {
 	onTop := r.OtherPayouts != nil && r.AdditionalTo != nil && !r.Upheld
-	sameAgain := r.OtherPayouts != nil && amountOf(r.OtherPayouts) == amountOf(r.Money)
+	sameAgain := r.OtherPayouts != nil && AmountOf(r.OtherPayouts) == AmountOf(r.Money)
 	repeats := onTop || sameAgain || r.SameAmount != "" || r.SameExternal != "" || r.Resend != ""
 	mayBeSettled := r.PaidLater != "" || len(r.Elsewhere)+len(r.Closings) > 0
 	mayHaveArrived := r.Again != "" && r.Replaceable == "at_risk"
 	return repeats || mayBeSettled || mayHaveArrived
 }
 
-func (r taskRow) mayPayStranger() bool {
+func (r TaskRow) mayPayStranger() bool {
 	collectedBefore := r.Payout != nil && r.Payout.Waiting != nil && r.Payout.Waiting.OtherCustomers > 0
 	// One namesake is common. In a batch, though, nobody has seen each customer give their account.
 	sharesHolder := r.SameHolder > 1 || r.SameHolder > 0 && r.Batch != ""
@@ -87,7 +87,7 @@ func (r taskRow) mayPayStranger() bool {
 }
 
 // isContradicted reports whether the upload has another total than a typed order, or a state that allows no payout.
-func (r taskRow) isContradicted() bool {
+func (r TaskRow) isContradicted() bool {
 	if check := r.TypedOrder; check != nil {
 		return check.Stopped || check.TypedTotal != check.UploadedTotal
 	}
@@ -98,7 +98,7 @@ func (r taskRow) isContradicted() bool {
 type approvalReasons struct{ Doubts, Routine []string }
 
 // Reasons leave out a typed order, which has its own line.
-func (r taskRow) Reasons() (all approvalReasons) {
+func (r TaskRow) Reasons() (all approvalReasons) {
 	for i, f := range domain.Each(r.Task.Over) {
 		switch {
 		case doubtOf(f) != "":

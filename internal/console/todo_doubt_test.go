@@ -12,53 +12,53 @@ import (
 	"github.com/amends-ledger/amends/internal/orders/purchase"
 )
 
-// recheckOrders has an approval read its order again, as in a server.
-func (s *site) recheckOrders() {
+// RecheckOrders has an approval read its order again, as in a server.
+func (s *Site) RecheckOrders() {
 	for _, l := range s.ledgers {
-		l.LookAgain(purchase.Finder{Orders: s.options.Orders, Ledger: l}.OfPayout)
+		l.LookAgain(purchase.Finder{Orders: s.Options.Orders, Ledger: l}.OfPayout)
 	}
 }
 
 // fillToDo leaves twelve rows for the owner to decide, and returns two of the four risky payouts. The others are
 // on typed orders that the upload contradicts.
-func fillToDo(s *clearingSite) (twice, stranger string) {
-	s.recheckOrders()
-	s.allowTypedOrders()
+func fillToDo(s *ClearingSite) (twice, stranger string) {
+	s.RecheckOrders()
+	s.AllowTypedOrders()
 	names := []string{"林梅", "张伟", "孙丽", "王芳", "陈静", "刘洋", "赵敏", "周杰", "吴桐", "郑爽", "何平", "高远"}
 	order := func(i int) string { return fmt.Sprint("41283746773550013", 10+i) }
 	customer := func(i int) string { return fmt.Sprint("山间小鹿", i) }
 	account := func(i int) string { return fmt.Sprintf("62000000000003%02d, %s", i, names[i]) }
 	request := func(i int, amount string) types.PayoutRequest {
-		s.uploadOrder(order(i), customer(i), "399.00")
+		s.UploadOrder(order(i), customer(i), "399.00")
 		return types.PayoutRequest{OrderNo: order(i), Money: apitest.CNY(amount), Reason: "quality", Payee: "bank:" + account(i)}
 	}
 	for i := range 5 {
-		s.send(request(i, fmt.Sprint(55+i, ".00")), "AWAITING_APPROVAL")
+		s.Send(request(i, fmt.Sprint(55+i, ".00")), "AWAITING_APPROVAL")
 	}
-	paid := s.send(request(5, "30.00"), "PAID")
+	paid := s.Send(request(5, "30.00"), "PAID")
 	again := request(5, "28.00")
 	again.AdditionalTo = &[]string{paid}
-	twice = s.send(again, "AWAITING_APPROVAL")
+	twice = s.Send(again, "AWAITING_APPROVAL")
 	pasted := request(6, "12.00")
 	other := request(11, "5.00")
 	pasted.Payee = other.Payee
-	s.must(s.owner().Review(s.t.Context(), []string{paid, s.send(other, "PAID")}))
-	stranger = s.send(pasted, "AWAITING_APPROVAL")
+	s.Must(s.Owner().Review(s.T.Context(), []string{paid, s.Send(other, "PAID")}))
+	stranger = s.Send(pasted, "AWAITING_APPROVAL")
 	for i := 7; i < 11; i++ {
-		s.requestOnTyped(order(i), customer(i), account(i))
+		s.RequestOnTyped(order(i), customer(i), account(i))
 	}
-	s.uploadOrder(order(8), customer(8), "128.00")
-	s.uploadOrder(order(9), customer(9), "98.00")
-	s.must(nil, s.platform().PutOrder(s.t.Context(), order(10), types.OrderFacts{State: "cancelled", Customer: customer(10), Total: apitest.CNY("128.00")}))
+	s.UploadOrder(order(8), customer(8), "128.00")
+	s.UploadOrder(order(9), customer(9), "98.00")
+	s.Must(nil, s.Platform().PutOrder(s.T.Context(), order(10), types.OrderFacts{State: "cancelled", Customer: customer(10), Total: apitest.CNY("128.00")}))
 	requestBatch(s, 3)
 	return twice, stranger
 }
 
 func TestOnlyDoubtsStandOut(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
+	s := NewTypingShop(t)
 	twice, stranger := fillToDo(s)
-	_, list, _ := strings.Cut(s.wang.get(todoAddress).html, `class="task-rows"`)
+	_, list, _ := strings.Cut(s.Wang.Get(TodoAddress).HTML, `class="task-rows"`)
 	list, _, _ = strings.Cut(list, "</ul>")
 	rows := strings.Split(list, "<li")[1:]
 	if len(rows) != 12 {
@@ -70,8 +70,8 @@ func TestOnlyDoubtsStandOut(t *testing.T) {
 			t.Errorf("row %d: %s", i+1, row)
 		}
 	}
-	for no, doubt := range map[string]string{twice: doubtTwice, stranger: doubtPerson} {
-		if !slices.ContainsFunc(rows, func(row string) bool { return strings.Contains(row, no) && strings.Contains(row, english(doubt)) }) {
+	for no, doubt := range map[string]string{twice: "todo.doubt.twice", stranger: "todo.doubt.person"} {
+		if !slices.ContainsFunc(rows, func(row string) bool { return strings.Contains(row, no) && strings.Contains(row, English(doubt)) }) {
 			t.Errorf("%s lacks %s", no, doubt)
 		}
 	}
@@ -80,7 +80,7 @@ func TestOnlyDoubtsStandOut(t *testing.T) {
 func TestOneNamesakeIsNoDoubt(t *testing.T) {
 	t.Parallel()
 	for namesakes, want := range []bool{false, false, true} {
-		if got := (taskRow{Task: types.Task{SameHolder: namesakes}}).mayPayStranger(); got != want {
+		if got := (TaskRow{Task: types.Task{SameHolder: namesakes}}).mayPayStranger(); got != want {
 			t.Errorf("%d other customers have an account holder of this name: %t", namesakes, got)
 		}
 	}
@@ -88,37 +88,37 @@ func TestOneNamesakeIsNoDoubt(t *testing.T) {
 
 func TestRefundIsADoubtBeforeTheApproval(t *testing.T) {
 	t.Parallel()
-	s := newTypingShop(t)
-	routine := s.sendToCard("", "r1", "90.00", "6200000000000013", "AWAITING_APPROVAL")
-	s.addOrderWithoutAccount("r2", "emma")
-	no := s.send(types.PayoutRequest{OrderNo: "r2", Money: apitest.CNY("80.00"), Reason: "quality", Payee: "bank:6200000000000047, 钱进"}, "AWAITING_APPROVAL")
-	s.wang.get(todoAddress).lacks(t, `class="flag"`)
+	s := NewTypingShop(t)
+	routine := s.SendToCard("", "r1", "90.00", "6200000000000013", "AWAITING_APPROVAL")
+	s.AddOrderWithoutAccount("r2", "emma")
+	no := s.Send(types.PayoutRequest{OrderNo: "r2", Money: apitest.CNY("80.00"), Reason: "quality", Payee: "bank:6200000000000047, 钱进"}, "AWAITING_APPROVAL")
+	s.Wang.Get(TodoAddress).Lacks(t, `class="flag"`)
 
-	s.must(nil, s.platform().PutOrder(t.Context(), "r2", types.OrderFacts{State: "completed", Customer: "emma", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("200.00"))}))
-	first, rest, _ := strings.Cut(s.wang.get(todoAddress).html, `<li data-payout="`+routine)
-	if !strings.Contains(first, `class="doubt" data-payout="`+no) || !strings.Contains(first, english(doubtRefund)) || strings.Contains(rest, `class="flag"`) {
+	s.Must(nil, s.Platform().PutOrder(t.Context(), "r2", types.OrderFacts{State: "completed", Customer: "emma", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("200.00"))}))
+	first, rest, _ := strings.Cut(s.Wang.Get(TodoAddress).HTML, `<li data-payout="`+routine)
+	if !strings.Contains(first, `class="doubt" data-payout="`+no) || !strings.Contains(first, English("todo.doubt.refund")) || strings.Contains(rest, `class="flag"`) {
 		t.Errorf("the refunded order's request does not lead alone: %s", first)
 	}
-	s.wang.get(payoutAddress(no)).has(t, english(doubtRefund))
-	s.wang.get(payoutAddress(routine)).lacks(t, english(doubtRefund))
+	s.Wang.Get(PayoutAddress(no)).Has(t, English("todo.doubt.refund"))
+	s.Wang.Get(PayoutAddress(routine)).Lacks(t, English("todo.doubt.refund"))
 }
 
 func TestDoubtsLeadEverySection(t *testing.T) {
 	t.Parallel()
-	v := &visit{c: newSite(t).consoles[0], lang: "en", zone: time.UTC}
+	v := &Visit{Console: NewSite(t).Consoles[0], Lang: "en", Zone: time.UTC}
 	tasks := []types.Task{
 		{Kind: "failed", PayoutNo: "routine", Yours: true, Unpaid: true},
 		{Kind: "failed", PayoutNo: "doubtful", Yours: true, Unpaid: true, PaidLater: "P1"},
 		{Kind: "empty_wallet", PayoutNo: "routine"},
 		{Kind: "empty_wallet", PayoutNo: "doubtful", PaidLater: "P1"},
-		{Kind: "review", PayoutNo: "routine", Yours: true, Since: new(v.c.now()), Detail: "paid_back"},
-		{Kind: "review", PayoutNo: "doubtful", Yours: true, Since: new(v.c.now()), SameAmount: "P1"},
+		{Kind: "review", PayoutNo: "routine", Yours: true, Since: new(v.Console.Now()), Detail: "paid_back"},
+		{Kind: "review", PayoutNo: "doubtful", Yours: true, Since: new(v.Console.Now()), SameAmount: "P1"},
 		{Kind: "break", PayoutNo: "routine"},
 		{Kind: "break", PayoutNo: "doubtful", OtherPayout: "P1"},
 	}
 	view := &shopTasks{}
 	view.sortIn(v, tasks, nil)
-	for section, rows := range map[string][]taskRow{"unpaid": view.Unpaid, "refused": view.Refused, "reviews": view.Reviews.Unusual, "others": view.Others} {
+	for section, rows := range map[string][]TaskRow{"unpaid": view.Unpaid, "refused": view.Refused, "reviews": view.Reviews.Unusual, "others": view.Others} {
 		if len(rows) != 2 || rows[0].PayoutNo != "doubtful" {
 			t.Errorf("%s: %+v", section, rows)
 		}

@@ -12,36 +12,36 @@ import (
 
 func TestCustomerRefusedForAnEmptyWalletIsNotForgotten(t *testing.T) {
 	t.Parallel()
-	s := &formSite{site: newSite(t)}
-	s.must(s.platform().Debit(t.Context(), types.Movement{Money: apitest.CNY("1000.00"), Reference: "all"}))
+	s := &FormSite{Site: NewSite(t)}
+	s.Must(s.Platform().Debit(t.Context(), types.Movement{Money: apitest.CNY("1000.00"), Reference: "all"}))
 	_, err := s.As(apitest.Agent).Merchant("m1").RequestPayout(t.Context(), types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("9.00"), Reason: "shipping"})
 	refusal, ok := errors.AsType[*types.Problem](err)
 	if !ok {
 		t.Fatal(err)
 	}
 	reminders := map[string]string{
-		todoAddress: english("todo.empty_wallet"), Root + "/home": english("todo.empty_wallet"), Root + "/wallet": english("todo.empty_wallet.count", "n", 1),
+		TodoAddress: English("todo.empty_wallet"), Root + "/home": English("todo.empty_wallet"), Root + "/wallet": English("todo.empty_wallet.count", "n", 1),
 	}
 	noReminders := func() {
 		t.Helper()
 		for address, words := range reminders {
-			s.session(apitest.Owner).get(address).lacks(t, words)
+			s.Session(apitest.Owner).Get(address).Lacks(t, words)
 		}
 	}
 	noReminders()
-	s.must(s.platform().Credit(t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "top-up"}))
-	owner := s.session(apitest.Owner)
+	s.Must(s.Platform().Credit(t.Context(), types.Movement{Money: apitest.CNY("100.00"), Reference: "top-up"}))
+	owner := s.Session(apitest.Owner)
 	for address, words := range reminders {
-		owner.get(address).has(t, words)
+		owner.Get(address).Has(t, words)
 	}
 
 	// Pay again names the refusal as past, not as an error of this form.
-	again := regexp.MustCompile(`class="button again" href="([^"]+)"`).FindStringSubmatch(owner.get(todoAddress).html)
-	form := owner.get(html.UnescapeString(again[1]))
-	at := s.payout(refusal.PayoutNo).RequestedAt.Add(shanghai).UTC().Format("2006-01-02 15:04")
-	form.has(t, `value="9.00"`, english("pay.refused_then", "time", at, "why", ""))
-	form.lacks(t, `class="judged no"`)
+	again := regexp.MustCompile(`class="button again" href="([^"]+)"`).FindStringSubmatch(owner.Get(TodoAddress).HTML)
+	form := owner.Get(html.UnescapeString(again[1]))
+	at := s.Payout(refusal.PayoutNo).RequestedAt.Add(Shanghai).UTC().Format("2006-01-02 15:04")
+	form.Has(t, `value="9.00"`, English("pay.refused_then", "time", at, "why", ""))
+	form.Lacks(t, `class="judged no"`)
 
-	s.pay("o1", "9.00")
+	s.Pay("o1", "9.00")
 	noReminders()
 }

@@ -8,7 +8,7 @@ import (
 
 func TestEveryKindOfTaskHasATitle(t *testing.T) {
 	for _, kind := range todo.Kinds() {
-		if !hasText("todo." + kind) {
+		if !HasText("todo." + kind) {
 			t.Errorf("no message describes a task of the kind %s", kind)
 		}
 	}
@@ -16,8 +16,8 @@ func TestEveryKindOfTaskHasATitle(t *testing.T) {
 
 // A general message would be wrong for some of them.
 func TestEveryActionOfToDoSaysWhatItDid(t *testing.T) {
-	for _, action := range todoHandler.actions {
-		if !hasText("saved.todo." + action) {
+	for _, action := range todoHandler.Actions {
+		if !HasText("saved.todo." + action) {
 			t.Errorf("no message confirms %s", action)
 		}
 	}

@@ -11,25 +11,25 @@ import (
 
 func TestReplacementWaitsUntilTheTransferIsResolved(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, openShop)
-	s.refusal.Store(nil)
+	s := NewFormSite(t, OpenShop)
+	s.Refusal.Store(nil)
 	s.Bank.Script("", sandbox.Fault{Kind: sandbox.Hold})
-	first := s.request("3.00", "SUBMITTED")
-	again := types.PayoutRequest{OrderNo: s.payout(first).OrderNo, Money: apitest.CNY("3.00"), Reason: "shipping", Replaces: first}
-	replacement := s.send(again, "AWAITING_APPROVAL")
-	amy, owner := s.session(apitest.Agent), s.session(apitest.Owner)
-	approval := owner.get(todoAddress)
-	approval.has(t, english("advice.REPLACEMENT_AT_RISK"))
-	owner.get(payoutAddress(replacement)).has(t, english("advice.REPLACEMENT_AT_RISK"))
-	owner.pressOn(approval, "approve")
+	first := s.Request("3.00", "SUBMITTED")
+	again := types.PayoutRequest{OrderNo: s.Payout(first).OrderNo, Money: apitest.CNY("3.00"), Reason: "shipping", Replaces: first}
+	replacement := s.Send(again, "AWAITING_APPROVAL")
+	amy, owner := s.Session(apitest.Agent), s.Session(apitest.Owner)
+	approval := owner.Get(TodoAddress)
+	approval.Has(t, English("advice.REPLACEMENT_AT_RISK"))
+	owner.Get(PayoutAddress(replacement)).Has(t, English("advice.REPLACEMENT_AT_RISK"))
+	owner.PressOn(approval, "approve")
 	code, err := s.Code(t.Context(), replacement)
-	s.must(nil, err)
-	amy.act(payoutAddress(replacement), "confirm", "code", code)
+	s.Must(nil, err)
+	amy.Act(PayoutAddress(replacement), "confirm", "code", code)
 
-	owner.get(todoAddress).has(t, english("todo.replacement"), "payout "+first, `href="`+payoutAddress(first))
-	amy.get(payoutAddress(replacement)).has(t, capital("en", english("refusal.REPLACEMENT_AT_RISK/awaited.what", "earlier", first)))
+	owner.Get(TodoAddress).Has(t, English("todo.replacement"), "payout "+first, `href="`+PayoutAddress(first))
+	amy.Get(PayoutAddress(replacement)).Has(t, Capital("en", English("refusal.REPLACEMENT_AT_RISK/awaited.what", "earlier", first)))
 
-	s.resolve(first, "failed")
-	poll.Until(t, "the replacement is paid", func() bool { return s.payout(replacement).Status == "PAID" })
-	owner.get(todoAddress).lacks(t, english("todo.replacement"))
+	s.Resolve(first, "failed")
+	poll.Until(t, "the replacement is paid", func() bool { return s.Payout(replacement).Status == "PAID" })
+	owner.Get(TodoAddress).Lacks(t, English("todo.replacement"))
 }

@@ -9,36 +9,36 @@ import (
 
 // reviews sorts the payouts that skipped approval by how much attention they need.
 type reviews struct {
-	Unusual []taskRow
+	Unusual []TaskRow
 	Days    []reviewDay
 }
 
 // reviewDay is one day's reviews with nothing unusual.
 type reviewDay struct {
 	Day   string
-	Rows  []taskRow
+	Rows  []TaskRow
 	Total types.Money
 }
 
 // troubleWith names a task that casts doubt on where a payout's money went, or returns "".
-func troubleWith(v *visit, payoutNo string, tasks []types.Task) string {
+func troubleWith(v *Visit, payoutNo string, tasks []types.Task) string {
 	for _, t := range tasks {
 		doubts := t.Kind == "dispute" || t.Kind == "misdirected" || t.Kind == "break"
 		if doubts && t.PayoutNo == payoutNo {
-			return newTaskRow(v, t).What
+			return NewTaskRow(v, t).What
 		}
 	}
 	return ""
 }
 
-func (r *reviews) add(v *visit, row taskRow) {
+func (r *reviews) add(v *Visit, row TaskRow) {
 	if row.Marked() {
 		r.Unusual = append(r.Unusual, row)
 		return
 	}
-	day := r.dayOf(row.Task.Since.In(v.zone).Format(time.DateOnly))
+	day := r.dayOf(row.Task.Since.In(v.Zone).Format(time.DateOnly))
 	day.Rows = append(day.Rows, row)
-	day.Total = sumAmounts(v, []types.Money{day.Total, *row.Money})
+	day.Total = SumAmounts(v, []types.Money{day.Total, *row.Money})
 }
 
 func (r *reviews) dayOf(date string) *reviewDay {

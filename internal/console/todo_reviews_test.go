@@ -12,15 +12,16 @@ import (
 )
 
 // expectReview checks that a payout's row is singled out with a text, or is in the day's line if that is "".
-func expectReview(s *clearingSite, no, text string) {
-	s.t.Helper()
-	row := regexp.MustCompile(`(?s)<li([^>]*) data-payout="` + no + `">(.*?)</li>`).FindStringSubmatch(s.wang.get(todoAddress).html)
+func expectReview(s *ClearingSite, no, text string) {
+	s.T.Helper()
+	row := regexp.MustCompile(`(?s)<li([^>]*) data-payout="` + no + `">(.*?)</li>`).FindStringSubmatch(s.Wang.Get(TodoAddress).HTML)
 	if row == nil || strings.Contains(row[2], `value="review"`) == (text == "") || !strings.Contains(row[2], text) {
-		s.t.Errorf("want %q in the review %q", text, row)
+		s.T.Errorf("want %q in the review %q", text, row)
 	}
 }
 
-func typedRequest(order, amount, account, holder string) types.PayoutRequest {
+// TypedRequest is a request with an account that is not the order's.
+func TypedRequest(order, amount, account, holder string) types.PayoutRequest {
 	return types.PayoutRequest{OrderNo: order, Money: apitest.CNY(amount), Reason: "shipping", Payee: "alipay:" + account + "@example.com, " + holder}
 }
 
@@ -31,19 +32,19 @@ func TestReviewOfAReplacement(t *testing.T) {
 		want     string
 	}{
 		"another account": {[][2]string{{"8.00", "林梅"}}, ""},
-		"another amount":  {[][2]string{{"9.00", "林梅"}}, english("todo.review.amount", "money", "¥8.00")},
+		"another amount":  {[][2]string{{"9.00", "林梅"}}, English("todo.review.amount", "money", "¥8.00")},
 		"another holder":  {[][2]string{{"8.00", "赵磊"}}, "林**"},
 		"in two steps":    {[][2]string{{"8.00", "赵磊"}, {"8.00", "赵磊"}}, "林**"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newClearingSite(t)
-			s.addOrderWithoutAccount("t1", "lily")
-			no := s.send(typedRequest("t1", "8.00", "first", "林梅"), "PAID")
+			s := NewClearingSite(t)
+			s.AddOrderWithoutAccount("t1", "lily")
+			no := s.Send(TypedRequest("t1", "8.00", "first", "林梅"), "PAID")
 			for i, attempt := range c.attempts {
-				s.giveBack(no)
-				q := typedRequest("t1", attempt[0], fmt.Sprint("next", i), attempt[1])
+				s.GiveBack(no)
+				q := TypedRequest("t1", attempt[0], fmt.Sprint("next", i), attempt[1])
 				q.Replaces = no
-				no = s.send(q, "PAID")
+				no = s.Send(q, "PAID")
 			}
 			expectReview(s, no, c.want)
 		})
@@ -52,13 +53,13 @@ func TestReviewOfAReplacement(t *testing.T) {
 
 func TestReviewOfOneAccountOnSeveralOrders(t *testing.T) {
 	t.Parallel()
-	for named, want := range map[string]string{"lily": "", "l**": english("todo.review.orders", "n", 1)} {
-		s := newClearingSite(t)
+	for named, want := range map[string]string{"lily": "", "l**": English("todo.review.orders", "n", 1)} {
+		s := NewClearingSite(t)
 		pay := func(order, amount string) string {
-			s.addOrderWithoutAccount(order, named)
-			q := typedRequest(order, amount, "lin", "林梅")
+			s.AddOrderWithoutAccount(order, named)
+			q := TypedRequest(order, amount, "lin", "林梅")
 			q.Customer = "lily"
-			return s.send(q, "PAID")
+			return s.Send(q, "PAID")
 		}
 		expectReview(s, pay("t1", "8.00"), "")
 		expectReview(s, pay("t2", "9.00"), want)
@@ -67,35 +68,35 @@ func TestReviewOfOneAccountOnSeveralOrders(t *testing.T) {
 
 func TestReviewOfTheSameAmountTwice(t *testing.T) {
 	t.Parallel()
-	for amount, want := range map[string]string{"9.00": "", "8.00": english("todo.review.twice")} {
-		s := newClearingSite(t)
-		s.addOrderWithoutAccount("t1", "lily")
-		first := s.send(typedRequest("t1", "8.00", "lin", "林梅"), "PAID")
-		q := typedRequest("t1", amount, "lin", "林梅")
+	for amount, want := range map[string]string{"9.00": "", "8.00": English("todo.review.twice")} {
+		s := NewClearingSite(t)
+		s.AddOrderWithoutAccount("t1", "lily")
+		first := s.Send(TypedRequest("t1", "8.00", "lin", "林梅"), "PAID")
+		q := TypedRequest("t1", amount, "lin", "林梅")
 		q.AdditionalTo = &[]string{first}
-		expectReview(s, s.send(q, "PAID"), want)
+		expectReview(s, s.Send(q, "PAID"), want)
 		expectReview(s, first, "")
 	}
 }
 
 func TestRefundReminderIsDismissedUntilTheNextRefund(t *testing.T) {
 	t.Parallel()
-	s := newClearingSite(t)
-	s.addOrderWithoutAccount("t1", "lily")
-	no := s.send(typedRequest("t1", "8.00", "lin", "林梅"), "PAID")
-	s.must(s.owner().Review(t.Context(), []string{no}))
-	refund := func(amount string) shown {
+	s := NewClearingSite(t)
+	s.AddOrderWithoutAccount("t1", "lily")
+	no := s.Send(TypedRequest("t1", "8.00", "lin", "林梅"), "PAID")
+	s.Must(s.Owner().Review(t.Context(), []string{no}))
+	refund := func(amount string) Shown {
 		facts := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY(amount))}
-		s.must(nil, s.platform().PutOrder(t.Context(), "t1", facts))
-		page := s.wang.get(todoAddress)
-		page.has(t, english("todo.refund.why", "refunded", "¥"+amount, "compensated", "¥8.00"))
+		s.Must(nil, s.Platform().PutOrder(t.Context(), "t1", facts))
+		page := s.Wang.Get(TodoAddress)
+		page.Has(t, English("todo.refund.why", "refunded", "¥"+amount, "compensated", "¥8.00"))
 		return page
 	}
 	stale, current := refund("20.00"), refund("30.00")
-	s.wang.pressOn(stale, "review").has(t, `name="refund_of"`)
-	s.wang.pressOn(current, "review").lacks(t, `name="refund_of"`)
+	s.Wang.PressOn(stale, "review").Has(t, `name="refund_of"`)
+	s.Wang.PressOn(current, "review").Lacks(t, `name="refund_of"`)
 	refund("40.00")
-	s.audited(domain.RefundReviewed{})
+	s.Audited(domain.RefundReviewed{})
 }
 
 func TestRefundReminderFollowsTheApproval(t *testing.T) {
@@ -107,31 +108,31 @@ func TestRefundReminderFollowsTheApproval(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newClearingSite(t)
-			s.addOrderWithoutAccount("t1", "lily")
+			s := NewClearingSite(t)
+			s.AddOrderWithoutAccount("t1", "lily")
 			if c.paid != "" {
-				s.send(typedRequest("t1", c.paid, "lin", "林梅"), "PAID")
+				s.Send(TypedRequest("t1", c.paid, "lin", "林梅"), "PAID")
 			}
-			s.publish(func(p *domain.Policy) { *p = withAllowance() })
-			request := typedRequest("t1", "100.00", "lin", "林梅")
+			s.Publish(func(p *domain.Policy) { *p = WithAllowance() })
+			request := TypedRequest("t1", "100.00", "lin", "林梅")
 			request.Reason = domain.ReasonPriceDifference
-			no := s.site.ask(apitest.Agent, request).PayoutNo
+			no := s.Site.Ask(apitest.Agent, request).PayoutNo
 			facts := types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00"), Refunded: new(apitest.CNY("20.00"))}
-			s.must(nil, s.platform().PutOrder(t.Context(), "t1", facts))
-			page := s.wang.get(todoAddress)
-			page.has(t, `value="approve"`, english("pay.refunded")+" ¥20.00")
-			page.lacks(t, `name="refund_of"`)
+			s.Must(nil, s.Platform().PutOrder(t.Context(), "t1", facts))
+			page := s.Wang.Get(TodoAddress)
+			page.Has(t, `value="approve"`, English("pay.refunded")+" ¥20.00")
+			page.Lacks(t, `name="refund_of"`)
 
 			if c.decision == "approve" {
-				s.wang.pressOn(page, "approve")
+				s.Wang.PressOn(page, "approve")
 			} else {
-				s.must(s.owner().Reject(t.Context(), no, "refunded instead"))
+				s.Must(s.Owner().Reject(t.Context(), no, "refunded instead"))
 			}
-			page = s.upToDate(apitest.Owner).get(todoAddress)
+			page = s.UpToDate(apitest.Owner).Get(TodoAddress)
 			if c.compensated == "" {
-				page.lacks(t, `name="refund_of"`)
+				page.Lacks(t, `name="refund_of"`)
 			} else {
-				page.has(t, english("todo.refund.why", "refunded", "¥20.00", "compensated", c.compensated))
+				page.Has(t, English("todo.refund.why", "refunded", "¥20.00", "compensated", c.compensated))
 			}
 		})
 	}

@@ -1,4 +1,4 @@
 package console
 
-// todoScreen has the pages.
-var todoScreen = screen{templates: templateFiles, handlers: []handler{findingsHandler, queuesHandler, todoHandler}}
+// TodoScreen has the pages.
+var TodoScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{findingsHandler, queuesHandler, todoHandler}}

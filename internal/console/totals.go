@@ -7,88 +7,89 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 )
 
-// sumOf is a labelled sum above a table: of the groups with one of some statuses or kinds.
-type sumOf struct {
-	label  string
-	groups []string
+// SumOf is a labelled sum above a table: of the groups with one of some statuses or kinds.
+type SumOf struct {
+	Label  string
+	Groups []string
 }
 
-// bookedSum adds up the money that moved, in minor units of one currency. Home, Records and the
+// BookedSum adds up the money that moved, in minor units of one currency. Home, Records and the
 // report all show it, so that a word means the same on each.
-type bookedSum struct{ net, paid, returned, recovered, payouts int64 }
+type BookedSum struct{ Net, Paid, Returned, Recovered, Payouts int64 }
 
-func (s *bookedSum) add(b types.Booked) {
-	s.net += minorOf(b.Net)
-	s.paid += minorOf(b.Paid.Sum)
-	s.returned += minorOf(b.Returned.Sum)
-	s.recovered += minorOf(b.Recovered.Sum)
-	s.payouts += b.Paid.Count
+// Add includes what one group has booked.
+func (s *BookedSum) Add(b types.Booked) {
+	s.Net += MinorOf(b.Net)
+	s.Paid += MinorOf(b.Paid.Sum)
+	s.Returned += MinorOf(b.Returned.Sum)
+	s.Recovered += MinorOf(b.Recovered.Sum)
+	s.Payouts += b.Paid.Count
 }
 
-func asBooked(s bookedSum) bool {
-	return s.paid != 0 || s.payouts > 0 || s.returned != 0 || s.recovered != 0
+func asBooked(s BookedSum) bool {
+	return s.Paid != 0 || s.Payouts > 0 || s.Returned != 0 || s.Recovered != 0
 }
 
-// parts explains the net figure. It is nil if that is simply what was paid.
-func (s bookedSum) parts(v *visit, currency string) []keyValue {
-	if s.returned == 0 && s.recovered == 0 {
+// Parts explains the net figure. It is nil if that is simply what was paid.
+func (s BookedSum) Parts(v *Visit, currency string) []KeyValue {
+	if s.Returned == 0 && s.Recovered == 0 {
 		return nil
 	}
-	all := []keyValue{{v.say("report.paid"), shownIn(s.paid, currency)}}
-	if s.returned != 0 {
-		all = append(all, keyValue{v.say("report.returned"), shownIn(s.returned, currency)})
+	all := []KeyValue{{Key: v.Say("report.paid"), Value: ShownIn(s.Paid, currency)}}
+	if s.Returned != 0 {
+		all = append(all, KeyValue{Key: v.Say("report.returned"), Value: ShownIn(s.Returned, currency)})
 	}
-	if s.recovered != 0 {
-		all = append(all, keyValue{v.say("report.recovered"), shownIn(s.recovered, currency)})
+	if s.Recovered != 0 {
+		all = append(all, KeyValue{Key: v.Say("report.recovered"), Value: ShownIn(s.Recovered, currency)})
 	}
 	return all
 }
 
 // payoutsHead keeps money that is only reserved apart from money that moved.
-func payoutsHead(v *visit, totals *types.Totals) *tableHead {
-	head := totalsHead(v, totals, []sumOf{{"records.reserved", openStates()}})
+func payoutsHead(v *Visit, totals *types.Totals) *TableHead {
+	head := TotalsHead(v, totals, []SumOf{{Label: "records.reserved", Groups: OpenStates()}})
 	head.Sums = append(netPaid(v, totals.Booked), head.Sums...)
 	return head
 }
 
 // netPaid is that figure with its parts, for each currency.
-func netPaid(v *visit, booked []types.Booked) (all []keyValue) {
+func netPaid(v *Visit, booked []types.Booked) (all []KeyValue) {
 	for _, b := range booked {
-		var s bookedSum
-		s.add(b)
-		all = append(all, keyValue{v.say("report.net"), shownIn(s.net, b.Net.Currency)})
-		all = append(all, s.parts(v, b.Net.Currency)...)
+		var s BookedSum
+		s.Add(b)
+		all = append(all, KeyValue{Key: v.Say("report.net"), Value: ShownIn(s.Net, b.Net.Currency)})
+		all = append(all, s.Parts(v, b.Net.Currency)...)
 	}
 	return all
 }
 
-// openStates are those in which a payout reserves its amount.
-func openStates() []string { return stateGroups[1].states }
+// OpenStates are those in which a payout reserves its amount.
+func OpenStates() []string { return StateGroups[1].States }
 
-// totalsHead is the head of a table whose totals the API has added up. Sums without rows are left out.
-func totalsHead(v *visit, totals *types.Totals, sums []sumOf) *tableHead {
-	head := &tableHead{Count: totals.Count, More: totals.Truncated}
+// TotalsHead is the head of a table whose totals the API has added up. Sums without rows are left out.
+func TotalsHead(v *Visit, totals *types.Totals, sums []SumOf) *TableHead {
+	head := &TableHead{Count: totals.Count, More: totals.Truncated}
 	for _, s := range sums {
 		var shown []string
-		for _, t := range tallies(totals, s.groups) {
-			text, _ := showMoney(t.Sum) // it accepts a Sum
+		for _, t := range Tallies(totals, s.Groups) {
+			text, _ := ShowMoney(t.Sum) // it accepts a Sum
 			shown = append(shown, text)
 		}
 		if shown != nil {
-			head.Sums = append(head.Sums, keyValue{v.say(s.label), strings.Join(shown, " + ")})
+			head.Sums = append(head.Sums, KeyValue{Key: v.Say(s.Label), Value: strings.Join(shown, " + ")})
 		}
 	}
 	return head
 }
 
-// tallies adds up some groups, for each currency.
-func tallies(totals *types.Totals, groups []string) (all []types.Tally) {
+// Tallies adds up some groups, for each currency.
+func Tallies(totals *types.Totals, groups []string) (all []types.Tally) {
 	for _, g := range totals.Groups {
 		if !slices.Contains(groups, g.Group) {
 			continue
 		}
 		if i := slices.IndexFunc(all, func(t types.Tally) bool { return t.Sum.Currency == g.Sum.Currency }); i >= 0 {
-			all[i] = types.Tally{Count: all[i].Count + g.Count, Sum: sumIn(minorOf(all[i].Sum)+minorOf(g.Sum), g.Sum.Currency)}
+			all[i] = types.Tally{Count: all[i].Count + g.Count, Sum: SumIn(MinorOf(all[i].Sum)+MinorOf(g.Sum), g.Sum.Currency)}
 		} else {
 			all = append(all, g.Tally)
 		}

@@ -10,31 +10,31 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-// payoutsPerFilter is how many numbers client.PayoutFilter.PayoutNos takes.
-const payoutsPerFilter = 50
+// PayoutsPerFilter is how many numbers client.PayoutFilter.PayoutNos takes.
+const PayoutsPerFilter = 50
 
-// mayClose reports whether the user can decide that a payout of this requester will not be paid.
-func mayClose(v *visit, requester string) bool {
-	return v.can("close-unpaid-payouts") && (v.caller.Role != string(domain.RoleAgent) || v.isCaller(requester))
+// MayClose reports whether the user can decide that a payout of this requester will not be paid.
+func MayClose(v *Visit, requester string) bool {
+	return v.Can("close-unpaid-payouts") && (v.Caller.Role != string(domain.RoleAgent) || v.IsCaller(requester))
 }
 
-// closeUnpaid records, once it is confirmed, that the customers of the payouts, or the rests of the cases, will not be paid.
-func closeUnpaid(v *visit, numbers []string) error {
-	why := v.text("close_why")
+// CloseUnpaid records, once it is confirmed, that the customers of the payouts, or the rests of the cases, will not be paid.
+func CloseUnpaid(v *Visit, numbers []string) error {
+	why := v.Text("close_why")
 	if len(numbers) == 0 {
-		return v.wrong("todo.review.none")
+		return v.Wrong("todo.review.none")
 	}
 	if why == "" {
-		return v.wrongField("close_why", "unpaid.why.missing")
+		return v.WrongField("close_why", "unpaid.why.missing")
 	}
-	c := confirmation{Action: "close_unpaid", Danger: true, Facts: []keyValue{{v.say("unpaid.why"), why}}}
+	c := Confirmation{Action: "close_unpaid", Danger: true, Facts: []KeyValue{{Key: v.Say("unpaid.why"), Value: why}}}
 	var amounts []types.Money
-	for some := range slices.Chunk(numbers, payoutsPerFilter) {
+	for some := range slices.Chunk(numbers, PayoutsPerFilter) {
 		var payouts []string
 		for _, no := range some {
 			payouts = append(payouts, cmp.Or(domain.PayoutOfDispute(no), no))
 		}
-		page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: payouts}, client.Page{Limit: payoutsPerFilter})
+		page, err := v.Merchant.PayoutsPage(v.Context(), client.PayoutFilter{PayoutNos: payouts}, client.Page{Limit: PayoutsPerFilter})
 		if err != nil {
 			return err
 		}
@@ -49,30 +49,30 @@ func closeUnpaid(v *visit, numbers []string) error {
 				p.Money = *cmp.Or(p.Promise.Due, &p.Promise.Promised)
 			}
 			amounts = addDebt(&c, amounts, p.PayoutNo, p.OrderNo, &p.Money)
-			if slices.Contains(openStates(), p.Status) {
-				c.Warning = v.say("unpaid.close.pending")
+			if slices.Contains(OpenStates(), p.Status) {
+				c.Warning = v.Say("unpaid.close.pending")
 			}
 		}
 	}
-	c.Amount = new(sumAmounts(v, amounts))
-	if err := v.confirm(c); err != nil {
+	c.Amount = new(SumAmounts(v, amounts))
+	if err := v.Confirm(c); err != nil {
 		return err
 	}
-	closed, err := v.merchant.CloseUnpaid(v.Context(), numbers, why, v.key(""))
+	closed, err := v.Merchant.CloseUnpaid(v.Context(), numbers, why, v.Key(""))
 	if err == nil && len(closed.Value.Events) == 0 {
-		return v.wrong("unpaid.close.nothing")
+		return v.Wrong("unpaid.close.nothing")
 	}
 	return err
 }
 
 // addDebt shows a debt that is to be closed, and appends its amount unless that is nil.
-func addDebt(c *confirmation, amounts []types.Money, no, orderNo string, amount *types.Money) []types.Money {
+func addDebt(c *Confirmation, amounts []types.Money, no, orderNo string, amount *types.Money) []types.Money {
 	if amount == nil {
-		c.Facts = append(c.Facts, keyValue{no, cmp.Or(orderNo, "–")})
+		c.Facts = append(c.Facts, KeyValue{Key: no, Value: cmp.Or(orderNo, "–")})
 		return amounts
 	}
-	money, _ := showMoney(amount) // the API wrote it
-	c.Facts = append(c.Facts, keyValue{no, strings.TrimSpace(orderNo + " " + money)})
+	money, _ := ShowMoney(amount) // the API wrote it
+	c.Facts = append(c.Facts, KeyValue{Key: no, Value: strings.TrimSpace(orderNo + " " + money)})
 	return append(amounts, *amount)
 }
 
@@ -87,7 +87,7 @@ type unpaidView struct {
 	Rest *restView // nil unless a case about it has left one
 
 	ClosedBy string
-	ClosedAt *moment
+	ClosedAt *Moment
 
 	PaidTwice []types.Task // the open breaks that name it and another payout
 }
@@ -99,40 +99,40 @@ type restView struct {
 }
 
 // debtInWords names the amount that is owed for a listed payout, if that is known and not the payout's own.
-func debtInWords(v *visit, p *types.Payout) string {
-	words := v.say("todo.unpaid")
+func debtInWords(v *Visit, p *types.Payout) string {
+	words := v.Say("todo.unpaid")
 	if p.UnpaidSince == nil {
-		words = v.say("todo.dispute.rest")
+		words = v.Say("todo.dispute.rest")
 	}
 	isOwnAmount := p.Owed.Dispute == "" && p.Owed.Money == p.Money
-	if isOwnAmount || isZero(p.Owed.Money) {
+	if isOwnAmount || IsZero(p.Owed.Money) {
 		return words
 	}
-	money, _ := showMoney(p.Owed.Money) // the API wrote it
+	money, _ := ShowMoney(p.Owed.Money) // the API wrote it
 	return words + " · " + money
 }
 
-func newUnpaidView(v *visit, p *types.Payout) unpaidView {
+func newUnpaidView(v *Visit, p *types.Payout) unpaidView {
 	refused := p.ProviderError != nil && p.ProviderError.Retrying
 	retried := (refused || p.Status == string(domain.Unknown)) && p.Closed == nil // closing it stops the retries
 	closable := p.UnpaidSince != nil || retried
-	view := unpaidView{IsListed: p.Owed != nil, MayClose: closable && mayClose(v, p.RequestedBy)}
+	view := unpaidView{IsListed: p.Owed != nil, MayClose: closable && MayClose(v, p.RequestedBy)}
 	fits := p.Replaceable != "" && p.AllowanceLeft == nil
 	offered := fits || p.Status == string(domain.Refused)
-	if offered && p.OrderNo != "" && v.can("request-payout") {
-		view.Again = payAgainAddress(p.OrderNo, p.PayoutNo)
+	if offered && p.OrderNo != "" && v.Can("request-payout") {
+		view.Again = PayAgainAddress(p.OrderNo, p.PayoutNo)
 	}
-	if p.UnpaidSince != nil && v.about.Service.State == "closed" && v.can("change-owner") && !v.runsOwnShops() {
-		view.Reopen = shopsPath + escape(v.about.ID)
+	if p.UnpaidSince != nil && v.About.Service.State == "closed" && v.Can("change-owner") && !v.RunsOwnShops() {
+		view.Reopen = ShopsPath + Escape(v.About.ID)
 	}
 	if p.Owed != nil && p.Owed.Dispute != "" {
-		view.Rest = &restView{Amount: p.Owed.Rest, Pay: followUpForm(v, p.OrderNo, p.Owed.Dispute, p.Reason, p.Owed.Rest)}
-		if mayCloseRest(v) && v.open(&casePage) {
-			view.Rest.Close = caseAddress(p.Owed.Dispute) + "#close-rest"
+		view.Rest = &restView{Amount: p.Owed.Rest, Pay: FollowUpForm(v, p.OrderNo, p.Owed.Dispute, p.Reason, p.Owed.Rest)}
+		if MayCloseRest(v) && v.Open(&CasePage) {
+			view.Rest.Close = CaseAddress(p.Owed.Dispute) + "#close-rest"
 		}
 	}
 	if p.Closed != nil {
-		view.ClosedBy, view.ClosedAt = who(v, p.Closed.By), v.at(&p.Closed.At)
+		view.ClosedBy, view.ClosedAt = Who(v, p.Closed.By), v.At(&p.Closed.At)
 	}
 	return view
 }

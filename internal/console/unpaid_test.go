@@ -13,137 +13,140 @@ import (
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
 
-func (s *site) payout(no string) types.Payout {
-	s.t.Helper()
-	p, err := s.As(apitest.Owner).Merchant("m1").Payout(s.t.Context(), no)
+// Payout reads a payout of merchant m1.
+func (s *Site) Payout(no string) types.Payout {
+	s.T.Helper()
+	p, err := s.As(apitest.Owner).Merchant("m1").Payout(s.T.Context(), no)
 	if err != nil {
-		s.t.Fatalf("payout %s: %v", no, err)
+		s.T.Fatalf("payout %s: %v", no, err)
 	}
 	return p
 }
 
-// send requests a payout as the agent, enters its code if it needs one, and waits for a status.
-func (s *site) send(q types.PayoutRequest, status string) string {
-	s.t.Helper()
-	p := s.ask(apitest.Agent, q)
+// Send requests a payout as the agent, enters its code if it needs one, and waits for a status.
+func (s *Site) Send(q types.PayoutRequest, status string) string {
+	s.T.Helper()
+	p := s.Ask(apitest.Agent, q)
 	if p.Status == "AWAITING_SMS" {
-		code, err := s.Code(s.t.Context(), p.PayoutNo)
+		code, err := s.Code(s.T.Context(), p.PayoutNo)
 		if err == nil {
-			_, err = s.As(apitest.Agent).Merchant("m1").Confirm(s.t.Context(), p.PayoutNo, code)
+			_, err = s.As(apitest.Agent).Merchant("m1").Confirm(s.T.Context(), p.PayoutNo, code)
 		}
 		if err != nil {
-			s.t.Fatal(err)
+			s.T.Fatal(err)
 		}
 	}
-	poll.Until(s.t, "the payout is "+status, func() bool { return s.payout(p.PayoutNo).Status == status })
+	poll.Until(s.T, "the payout is "+status, func() bool { return s.Payout(p.PayoutNo).Status == status })
 	return p.PayoutNo
 }
 
-// returned makes a payout that was paid and came back.
-func (s *site) returned(order, amount, reason string) string {
-	s.t.Helper()
-	no := s.send(types.PayoutRequest{OrderNo: order, Money: apitest.CNY(amount), Reason: reason}, "PAID")
-	s.giveBack(no)
+// Returned makes a payout that was paid and came back.
+func (s *Site) Returned(order, amount, reason string) string {
+	s.T.Helper()
+	no := s.Send(types.PayoutRequest{OrderNo: order, Money: apitest.CNY(amount), Reason: reason}, "PAID")
+	s.GiveBack(no)
 	return no
 }
 
-func (s *site) giveBack(no string) { s.resolve(no, "returned") }
+// GiveBack makes a paid payout come back.
+func (s *Site) GiveBack(no string) { s.Resolve(no, "returned") }
 
-func (s *site) resolve(no, outcome string) {
-	s.t.Helper()
-	_, err := s.As(apitest.Platform).Merchant("m1").ResolvePayout(s.t.Context(), no, types.Outcome{Outcome: outcome, Evidence: "a letter from the bank"})
+// Resolve enters a payout's outcome by hand.
+func (s *Site) Resolve(no, outcome string) {
+	s.T.Helper()
+	_, err := s.As(apitest.Platform).Merchant("m1").ResolvePayout(s.T.Context(), no, types.Outcome{Outcome: outcome, Evidence: "a letter from the bank"})
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
 }
 
 // leaveUnpaid adds a returned payout.
-func leaveUnpaid(s *formSite) {
-	s.openShop()
-	s.giveBack(s.request("1.00", "PAID"))
+func leaveUnpaid(s *FormSite) {
+	s.OpenShop()
+	s.GiveBack(s.Request("1.00", "PAID"))
 }
 
 func TestUnpaidCustomerIsShownEverywhere(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.pay("o2", "3.00")
-	no := s.returned("o1", "12.00", "shipping")
-	amy, owner := s.as(apitest.Agent), s.as(apitest.Owner)
-	for _, b := range []*browser{amy, owner} {
-		todo := b.get(todoAddress)
-		todo.has(t, `name="unpaid" value="`+no, "from="+no, `<b class="count">1</b>`)
-		todo.lacks(t, english("todo.empty"))
-		b.get(Root+"/home").has(t, `/console/todo#unpaid`)
+	s := NewSite(t)
+	s.Pay("o2", "3.00")
+	no := s.Returned("o1", "12.00", "shipping")
+	amy, owner := s.BrowserAs(apitest.Agent), s.BrowserAs(apitest.Owner)
+	for _, b := range []*Browser{amy, owner} {
+		todo := b.Get(TodoAddress)
+		todo.Has(t, `name="unpaid" value="`+no, "from="+no, `<b class="count">1</b>`)
+		todo.Lacks(t, English("todo.empty"))
+		b.Get(Root+"/home").Has(t, `/console/todo#unpaid`)
 	}
-	if got := listed(owner.get(Root + "/records?unpaid=yes")); !slices.Equal(got, []string{no}) {
+	if got := Listed(owner.Get(Root + "/records?unpaid=yes")); !slices.Equal(got, []string{no}) {
 		t.Errorf("the filter lists %v, want %s", got, no)
 	}
-	s.as(apitest.Platform).get(Root+"/platform/queues?kind=unpaid").has(t, no)
-	s.as(apitest.Auditor).get(todoAddress+"?merchant=m1").lacks(t, `name="unpaid"`, "from="+no)
+	s.BrowserAs(apitest.Platform).Get(Root+"/platform/queues?kind=unpaid").Has(t, no)
+	s.BrowserAs(apitest.Auditor).Get(TodoAddress+"?merchant=m1").Lacks(t, `name="unpaid"`, "from="+no)
 
-	record := amy.get(payoutAddress(no))
-	record.has(t, `id="unpaid"`)
-	record.lacks(t, "<span>"+english("payment.paid")+"</span>")
+	record := amy.Get(PayoutAddress(no))
+	record.Has(t, `id="unpaid"`)
+	record.Lacks(t, "<span>"+English("payment.paid")+"</span>")
 
-	amy.pressOn(amy.payAgain(no), "ask")
-	owner.get(Root+"/records").has(t, ">"+english("records.replaced")+"<", ">"+english("records.replacement")+"<")
-	amy.get(todoAddress).lacks(t, `name="unpaid"`)
+	amy.PressOn(amy.PayAgain(no), "ask")
+	owner.Get(Root+"/records").Has(t, ">"+English("records.replaced")+"<", ">"+English("records.replacement")+"<")
+	amy.Get(TodoAddress).Lacks(t, `name="unpaid"`)
 }
 
 func TestCloseUnpaid(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	one, two, three := s.returned("o1", "1.00", "shipping"), s.returned("o2", "2.00", "shipping"), s.returned("o3", "4.00", "shipping")
-	amy := s.as(apitest.Agent)
-	amy.act(todoAddress, "close_unpaid", "unpaid", one).hasStatus(t, http.StatusUnprocessableEntity)
-	amy.act(todoAddress, "close_unpaid", "close_why", "refunded").hasStatus(t, http.StatusUnprocessableEntity)
-	question := amy.act(todoAddress, "close_unpaid", "unpaid", one, "unpaid", two, "close_why", "refunded")
-	question.has(t, "¥3.00")
-	if left, _ := answers(t, amy.confirmed(question), "unpaid"); !slices.Equal(left, []string{three}) {
+	s := NewSite(t)
+	one, two, three := s.Returned("o1", "1.00", "shipping"), s.Returned("o2", "2.00", "shipping"), s.Returned("o3", "4.00", "shipping")
+	amy := s.BrowserAs(apitest.Agent)
+	amy.Act(TodoAddress, "close_unpaid", "unpaid", one).HasStatus(t, http.StatusUnprocessableEntity)
+	amy.Act(TodoAddress, "close_unpaid", "close_why", "refunded").HasStatus(t, http.StatusUnprocessableEntity)
+	question := amy.Act(TodoAddress, "close_unpaid", "unpaid", one, "unpaid", two, "close_why", "refunded")
+	question.Has(t, "¥3.00")
+	if left, _ := Answers(t, amy.Confirmed(question), "unpaid"); !slices.Equal(left, []string{three}) {
 		t.Errorf("still unpaid: %v, want %s", left, three)
 	}
-	record := amy.confirmed(amy.pressOn(amy.get(payoutAddress(three)), "close_unpaid", "close_why", "sent a voucher"))
-	record.has(t, english("unpaid.closed", "who", "amy", "why", "sent a voucher"), english("unpaid.at_risk.closed"), `id="again"`)
-	record.lacks(t, `id="unpaid"`)
-	amy.get(todoAddress).has(t, english("todo.empty"))
-	stale := amy.act(todoAddress, "close_unpaid", "unpaid", three, "close_why", "refunded")
-	amy.confirmed(stale).has(t, english("unpaid.close.nothing"))
+	record := amy.Confirmed(amy.PressOn(amy.Get(PayoutAddress(three)), "close_unpaid", "close_why", "sent a voucher"))
+	record.Has(t, English("unpaid.closed", "who", "amy", "why", "sent a voucher"), English("unpaid.at_risk.closed"), `id="again"`)
+	record.Lacks(t, `id="unpaid"`)
+	amy.Get(TodoAddress).Has(t, English("todo.empty"))
+	stale := amy.Act(TodoAddress, "close_unpaid", "unpaid", three, "close_why", "refunded")
+	amy.Confirmed(stale).Has(t, English("unpaid.close.nothing"))
 }
 
 func TestPayoutInDoubt(t *testing.T) {
 	t.Parallel()
-	s := newFormSite(t, openShop)
-	s.refusal.Store(nil)
+	s := NewFormSite(t, OpenShop)
+	s.Refusal.Store(nil)
 	s.Bank.Script("", sandbox.Fault{Kind: sandbox.Hold})
-	no := s.request("3.00", "SUBMITTED")
-	s.resolve(no, "failed")
-	amy := s.session(apitest.Agent)
-	record := amy.get(payoutAddress(no))
-	record.has(t, english("payment.now.in_doubt"), english("unpaid.at_risk"))
-	record.lacks(t, english("payment.now.FAILED"))
-	amy.get(todoAddress).has(t, english("todo.at_risk"))
+	no := s.Request("3.00", "SUBMITTED")
+	s.Resolve(no, "failed")
+	amy := s.Session(apitest.Agent)
+	record := amy.Get(PayoutAddress(no))
+	record.Has(t, English("payment.now.in_doubt"), English("unpaid.at_risk"))
+	record.Lacks(t, English("payment.now.FAILED"))
+	amy.Get(TodoAddress).Has(t, English("todo.at_risk"))
 
-	replacement := payoutAt(amy.pressOn(amy.payAgain(no), "ask"))
-	owner := s.session(apitest.Owner)
-	owner.pressOn(owner.get(todoAddress), "approve")
+	replacement := PayoutAt(amy.PressOn(amy.PayAgain(no), "ask"))
+	owner := s.Session(apitest.Owner)
+	owner.PressOn(owner.Get(TodoAddress), "approve")
 	code, err := s.Code(t.Context(), replacement)
-	s.must(nil, err)
-	amy.act(payoutAddress(replacement), "confirm", "code", code)
-	poll.Until(t, "the replacement is at its provider", func() bool { return s.payout(replacement).Rail != "" })
+	s.Must(nil, err)
+	amy.Act(PayoutAddress(replacement), "confirm", "code", code)
+	poll.Until(t, "the replacement is at its provider", func() bool { return s.Payout(replacement).Rail != "" })
 	now := clocktest.Now()
-	s.must(s.platform().ImportStatement(t.Context(), types.StatementImport{
+	s.Must(s.Platform().ImportStatement(t.Context(), types.StatementImport{
 		Statement: "s1", Rail: sandbox.Name, From: now.Add(-time.Hour), To: now, Expected: &[]string{},
 		Lines: []types.StatementLine{{Reference: no, Money: apitest.CNY("3.00"), Outcome: "paid"}},
 	}))
-	both := `>` + no + `</a> · <a href="` + payoutAddress(replacement)
-	for _, address := range []string{todoAddress, Root + "/finance", payoutAddress(no), payoutAddress(replacement)} {
-		owner.get(address).has(t, both)
+	both := `>` + no + `</a> · <a href="` + PayoutAddress(replacement)
+	for _, address := range []string{TodoAddress, Root + "/finance", PayoutAddress(no), PayoutAddress(replacement)} {
+		owner.Get(address).Has(t, both)
 	}
 }
 
 func TestRefusedTransferCanBeStopped(t *testing.T) {
 	t.Parallel()
-	v := &visit{caller: types.Caller{Role: "owner", Operations: []string{"close-unpaid-payouts"}}}
+	v := &Visit{Caller: types.Caller{Role: "owner", Operations: []string{"close-unpaid-payouts"}}}
 	for _, retrying := range []bool{true, false} {
 		p := types.Payout{Status: "SUBMITTED", ProviderError: &types.ProviderError{Retrying: retrying}}
 		if got := newUnpaidView(v, &p).MayClose; got != retrying {

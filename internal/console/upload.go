@@ -22,13 +22,13 @@ import (
 // Limits of an upload. The file travels with the form from the preview to the import, so that no
 // node has to store it; in base64 it must fit into maxForm.
 const (
-	maxUpload     = 5 << 20
-	maxUploadRows = 200_000
+	MaxUpload     = 5 << 20
+	MaxUploadRows = 200_000
 )
 
 // upload is what the pages that import a file have in common.
 type upload struct {
-	Form     *form
+	Form     *Form
 	To       string // address of the form, which names the merchant in case the body is too large to read
 	MaxBytes int
 	Limits   string
@@ -42,7 +42,7 @@ type upload struct {
 
 	Asks            bool // a required column was not recognized, or an unread one may matter
 	Columns         []columnQuestion
-	Options         []selectField
+	Options         []SelectField
 	Notes, Mistakes []string
 	Encoding        []string // names that of a text file
 	MoreMistakes    string
@@ -51,46 +51,46 @@ type upload struct {
 	wording map[string]string // messages of the page, by those of the importer that they replace
 }
 
-func newUpload(v *visit) upload {
+func newUpload(v *Visit) upload {
 	return upload{
-		Form: v.newForm(), To: v.URL.Path + "?merchant=" + url.QueryEscape(v.merchant.ID()), MaxBytes: maxUpload,
-		Limits: v.say("upload.limits", "size", megabytes(maxUpload), "rows", maxUploadRows),
+		Form: v.NewForm(), To: v.URL.Path + "?merchant=" + url.QueryEscape(v.Merchant.ID()), MaxBytes: MaxUpload,
+		Limits: v.Say("upload.limits", "size", Megabytes(MaxUpload), "rows", MaxUploadRows),
 	}
 }
 
 // hasUpload reports whether the request brings a file, or is too large to tell.
-func hasUpload(v *visit) bool {
-	return v.Method == http.MethodPost && (v.ContentLength > maxForm || v.action() == "preview" || v.PostFormValue("content") != "")
+func hasUpload(v *Visit) bool {
+	return v.Method == http.MethodPost && (v.ContentLength > MaxForm || v.Action() == "preview" || v.PostFormValue("content") != "")
 }
 
 // receive returns the file that was just chosen, or else the one that the form carries.
-func (u *upload) receive(v *visit) ([]byte, error) {
-	tooLarge := v.wrongField("file", "upload.large", "size", megabytes(maxUpload))
-	if v.ContentLength > maxForm {
+func (u *upload) receive(v *Visit) ([]byte, error) {
+	tooLarge := v.WrongField("file", "upload.large", "size", Megabytes(MaxUpload))
+	if v.ContentLength > MaxForm {
 		return nil, tooLarge
 	}
 	u.Name = v.PostFormValue("file_name")
 	carried := v.PostFormValue("content")
-	content, err := uncarry(carried, maxUpload+1)
+	content, err := Uncarry(carried, MaxUpload+1)
 	if file, header, missing := v.FormFile("file"); missing == nil {
 		defer file.Close()
 		u.Name, carried = header.Filename, ""
-		content, err = io.ReadAll(io.LimitReader(file, maxUpload+1))
+		content, err = io.ReadAll(io.LimitReader(file, MaxUpload+1))
 	}
 	switch {
 	case err != nil:
-		return nil, v.wrongField("file", "upload.missing")
-	case len(content) > maxUpload:
+		return nil, v.WrongField("file", "upload.missing")
+	case len(content) > MaxUpload:
 		return nil, tooLarge
 	case carried == "":
-		carried = carry(content)
+		carried = Carry(content)
 	}
 	u.Name, u.Content, u.Digest = cmp.Or(u.Name, "upload"), carried, settingsDigest(v.PostForm)
 	return content, nil
 }
 
-// carry encodes a file for a hidden field.
-func carry(content []byte) string {
+// Carry encodes a file for a hidden field.
+func Carry(content []byte) string {
 	var packed bytes.Buffer
 	z := gzip.NewWriter(&packed)
 	_, _ = z.Write(content) // a buffer accepts everything
@@ -98,8 +98,8 @@ func carry(content []byte) string {
 	return base64.RawURLEncoding.EncodeToString(packed.Bytes())
 }
 
-// uncarry decodes at most so many bytes of what carry has encoded.
-func uncarry(text string, most int64) ([]byte, error) {
+// Uncarry decodes at most so many bytes of what carry has encoded.
+func Uncarry(text string, most int64) ([]byte, error) {
 	z, err := gzip.NewReader(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(text)))
 	if err != nil {
 		return nil, err
@@ -116,17 +116,17 @@ func settingsDigest(form url.Values) string {
 			settings.Set(name, value)
 		}
 	}
-	return hashOf(settings.Encode())
+	return HashOf(settings.Encode())
 }
 
 // confirmed reports whether the person asked to import the file as the preview showed it.
-func (u *upload) confirmed(v *visit) bool {
-	u.Changed = v.action() == "import" && v.PostFormValue("previewed") != u.Digest
-	return v.action() == "import" && !u.Changed
+func (u *upload) confirmed(v *Visit) bool {
+	u.Changed = v.Action() == "import" && v.PostFormValue("previewed") != u.Digest
+	return v.Action() == "import" && !u.Changed
 }
 
 // open finds the table in the uploaded file, with the form's mapping. Close it in any case.
-func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
+func (u *upload) open(v *Visit, form importer.Form) (*importer.Table, error) {
 	content, err := u.receive(v)
 	if err != nil {
 		return nil, err
@@ -135,10 +135,10 @@ func (u *upload) open(v *visit, form importer.Form) (*importer.Table, error) {
 }
 
 // read is open for some content. listed may change the lists before they become the mapping.
-func (u *upload) read(v *visit, form importer.Form, content []byte, listed func()) (*importer.Table, error) {
+func (u *upload) read(v *Visit, form importer.Form, content []byte, listed func()) (*importer.Table, error) {
 	o := importer.Options{
-		Name: u.Name, Encoding: v.PostFormValue(optionPrefix + "encoding"), OnlySheet: v.PostFormValue(sheetOption), Lang: v.lang, Say: u.sayOf(v, form.About),
-		MaxBytes: importer.MaxUnpacked, Context: v.Context(), CodePage: sync.OnceValues(func() (string, error) { return codePage(v) }), MaxRows: min(maxUploadRows, max(form.Most, form.Among)),
+		Name: u.Name, Encoding: v.PostFormValue(optionPrefix + "encoding"), OnlySheet: v.PostFormValue(sheetOption), Lang: v.Lang, Say: u.sayOf(v, form.About),
+		MaxBytes: importer.MaxUnpacked, Context: v.Context(), CodePage: sync.OnceValues(func() (string, error) { return codePage(v) }), MaxRows: min(MaxUploadRows, max(form.Most, form.Among)),
 	}
 	detected, err := importer.Open(bytes.NewReader(content), form, o)
 	if err != nil {
@@ -165,16 +165,16 @@ func (u *upload) read(v *visit, form importer.Form, content []byte, listed func(
 }
 
 // codePage is the encoding of an uploaded text that is not Unicode.
-func codePage(v *visit) (string, error) {
-	if currency := v.about.Profile.Currency; currency != "" {
+func codePage(v *Visit) (string, error) {
+	if currency := v.About.Profile.Currency; currency != "" {
 		return codepage.Of(currency), nil
 	}
-	return importer.CodePageOf(v.Context(), v.api, "")
+	return importer.CodePageOf(v.Context(), v.API, "")
 }
 
 // sayOf returns the console's wording of an importer's messages, where the CLI's names a flag or a command, or quotes
 // an untranslated cause.
-func (u *upload) sayOf(v *visit, about string) func(name string, pairs ...any) string {
+func (u *upload) sayOf(v *Visit, about string) func(name string, pairs ...any) string {
 	prefixes := []string{"upload.", "several."}
 	if about == columns.Payouts {
 		slices.Reverse(prefixes)
@@ -184,30 +184,30 @@ func (u *upload) sayOf(v *visit, about string) func(name string, pairs ...any) s
 			pairs = slices.Clone(pairs)
 			pairs[i+1] = fieldLabel(v, about, fmt.Sprint(pairs[i+1]))
 		}
-		if i := slices.IndexFunc(prefixes, func(prefix string) bool { return hasText(prefix + name) }); i >= 0 && u.wording[name] == "" {
+		if i := slices.IndexFunc(prefixes, func(prefix string) bool { return HasText(prefix + name) }); i >= 0 && u.wording[name] == "" {
 			name = prefixes[i] + name
 		}
-		return v.say(cmp.Or(u.wording[name], name), pairs...)
+		return v.Say(cmp.Or(u.wording[name], name), pairs...)
 	}
 }
 
 // fieldLabel is what the form calls a field of a kind of table.
-func fieldLabel(v *visit, about, field string) string {
+func fieldLabel(v *Visit, about, field string) string {
 	names := []string{"upload.field." + field}
 	isPastStatus := about == columns.Elsewhere && field == "status"
 	if about == columns.Payouts || isPastStatus {
 		names = []string{"several.field." + field, "pay.payee.kind." + strings.ReplaceAll(strings.TrimPrefix(field, "payee_"), "_", "-")}
 	}
-	if i := slices.IndexFunc(names, hasText); i >= 0 {
-		return v.say(names[i])
+	if i := slices.IndexFunc(names, HasText); i >= 0 {
+		return v.Say(names[i])
 	}
 	return field
 }
 
 // explain lists a file's validation errors on the page, and returns the error to show above them.
-func (u *upload) explain(v *visit, err error) error {
+func (u *upload) explain(v *Visit, err error) error {
 	if usage, ok := errors.AsType[*importer.UsageError](err); ok {
-		return v.wrong("upload.usage." + usage.Code)
+		return v.Wrong("upload.usage." + usage.Code)
 	}
 	file, ok := errors.AsType[*importer.FileError](err)
 	if !ok {
@@ -215,19 +215,19 @@ func (u *upload) explain(v *visit, err error) error {
 	}
 	for _, m := range file.Mistakes {
 		if u.Asks {
-			u.Mistakes = append(u.Mistakes, capital(v.lang, m.What))
+			u.Mistakes = append(u.Mistakes, Capital(v.Lang, m.What))
 			continue
 		}
-		u.Mistakes = append(u.Mistakes, v.say("upload.mistake", "line", m.Line, "column", m.Column, "what", m.What))
+		u.Mistakes = append(u.Mistakes, v.Say("upload.mistake", "line", m.Line, "column", m.Column, "what", m.What))
 	}
 	u.Mistakes = slices.Compact(u.Mistakes)
 	if file.Stopped {
-		u.MoreMistakes = v.say("upload.stopped", "n", len(file.Mistakes)+file.More)
+		u.MoreMistakes = v.Say("upload.stopped", "n", len(file.Mistakes)+file.More)
 	} else if file.More > 0 {
-		u.MoreMistakes = v.say("upload.more", "n", file.More)
+		u.MoreMistakes = v.Say("upload.more", "n", file.More)
 	}
 	if u.Asks {
-		return v.wrong("upload.asks")
+		return v.Wrong("upload.asks")
 	}
-	return v.wrong("upload.mistakes")
+	return v.Wrong("upload.mistakes")
 }

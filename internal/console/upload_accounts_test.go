@@ -12,16 +12,16 @@ func TestUploadWithoutAccountsSuggestsTypingThem(t *testing.T) {
 	t.Parallel()
 	const without = "order_no,total,customer_account\nu1,80.00,bea\n"
 	const with = "order_no,total,customer_account,payee\nu2,80.00,bea,alipay:bea@example.com\n"
-	s := newSite(t)
+	s := NewSite(t)
 	for _, c := range []struct {
 		source, file string
 		want         bool
 	}{{domain.PayeeSourceOrder, without, true}, {domain.PayeeSourceOrder, with, false}, {domain.PayeeSourceTyped, without, false}} {
-		s.publish(func(p *domain.Policy) { p.PayeeSource = c.source })
-		b := s.upToDate(apitest.Platform)
-		page := b.pressOn(b.upload("/upload/orders", "orders.csv", []byte(c.file)), "import")
-		page.has(t, `id="uploaded"`)
-		if got := strings.Contains(page.html, `id="no-accounts"`); got != c.want {
+		s.Publish(func(p *domain.Policy) { p.PayeeSource = c.source })
+		b := s.UpToDate(apitest.Platform)
+		page := b.PressOn(b.Upload("/upload/orders", "orders.csv", []byte(c.file)), "import")
+		page.Has(t, `id="uploaded"`)
+		if got := strings.Contains(page.HTML, `id="no-accounts"`); got != c.want {
 			t.Errorf("paying to %s accounts, after %q: suggestion %t", c.source, c.file, got)
 		}
 	}

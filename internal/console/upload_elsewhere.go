@@ -10,7 +10,7 @@ import (
 )
 
 // elsewhereUploadHandler records a table of past compensations as paid elsewhere, and undoes that.
-var elsewhereUploadHandler = handler{of: &elsewhereUploadPage, actions: []string{"preview", "import", "undo"}, get: showElsewhereUpload, post: showElsewhereUpload}
+var elsewhereUploadHandler = Handler{Of: &ElsewhereUploadPage, Actions: []string{"preview", "import", "undo"}, Get: showElsewhereUpload, Post: showElsewhereUpload}
 
 type elsewhereUploadView struct {
 	upload
@@ -18,11 +18,11 @@ type elsewhereUploadView struct {
 	tablePage
 	Rows    []*pastRow
 	Plain   int          // rows that are only counted
-	Remarks *selectField // whether the rows of a long table start ticked despite their remarks
+	Remarks *SelectField // whether the rows of a long table start ticked despite their remarks
 
 	Result       importer.ElsewhereResult
 	Done, Undone bool
-	Undo         []hidden // the form that undoes what was done
+	Undo         []Hidden // the form that undoes what was done
 }
 
 // pastRow is a line of past payouts as the preview shows it.
@@ -33,7 +33,7 @@ type pastRow struct {
 	Money    types.Money
 }
 
-func showElsewhereUpload(v *visit) (any, error) {
+func showElsewhereUpload(v *Visit) (any, error) {
 	view := &elsewhereUploadView{upload: newUpload(v)}
 	if !hasUpload(v) {
 		return view, nil
@@ -44,7 +44,7 @@ func showElsewhereUpload(v *visit) (any, error) {
 	}
 	var table *importer.Elsewhere
 	view.Sheet, err = view.readTable(v, importer.ElsewhereForm, content, func(in *importer.Table, terms importer.Terms) (_ *importer.Sheet, err error) {
-		table, err = importer.ReadElsewhere(v.Context(), v.merchant, in, terms)
+		table, err = importer.ReadElsewhere(v.Context(), v.Merchant, in, terms)
 		return table.Sheet, err
 	})
 	view.Toggled = joinTicks(toggledTicks(v))
@@ -52,7 +52,7 @@ func showElsewhereUpload(v *visit) (any, error) {
 	case err != nil:
 		return view, view.explain(v, err)
 	case view.Mistakes != nil:
-		return view, v.wrong("upload.mistakes")
+		return view, v.Wrong("upload.mistakes")
 	}
 	view.Digest, view.Ready = view.Sheet.digest(), view.Sheet.Open() == 0
 	rows := view.tick(v, table)
@@ -64,10 +64,10 @@ func showElsewhereUpload(v *visit) (any, error) {
 }
 
 // tick applies the form's checkboxes to the table.
-func (u *elsewhereUploadView) tick(v *visit, table *importer.Elsewhere) []*tableRow {
+func (u *elsewhereUploadView) tick(v *Visit, table *importer.Elsewhere) []*tableRow {
 	rows, toggled, takesRemarks := u.Sheet.rows(v), toggledTicks(v), false
-	if len(rows) > rowsShown && slices.ContainsFunc(table.Records, importer.ElsewhereRow.HasOnlyRemarks) {
-		u.Remarks = new(selected(v, "remarks", v.say("elsewhere_upload.held"), []keyValue{{"", v.say("several.unticked")}, {"tick", v.say("elsewhere_upload.held.tick")}}))
+	if len(rows) > RowsShown && slices.ContainsFunc(table.Records, importer.ElsewhereRow.HasOnlyRemarks) {
+		u.Remarks = new(Selected(v, "remarks", v.Say("elsewhere_upload.held"), []KeyValue{{Key: "", Value: v.Say("several.unticked")}, {Key: "tick", Value: v.Say("elsewhere_upload.held.tick")}}))
 		takesRemarks = u.Remarks.Value != ""
 	}
 	for _, r := range rows {
@@ -81,18 +81,18 @@ func (u *elsewhereUploadView) tick(v *visit, table *importer.Elsewhere) []*table
 }
 
 // send is a dry run unless the person has confirmed the answers that the preview showed.
-func (u *elsewhereUploadView) send(v *visit, table *importer.Elsewhere) (err error) {
+func (u *elsewhereUploadView) send(v *Visit, table *importer.Elsewhere) (err error) {
 	done := u.confirmed(v) && u.Ready
-	action := importer.ElsewhereAction{Withdraw: v.action() == "undo" && v.PostFormValue("previewed") == u.Digest}
+	action := importer.ElsewhereAction{Withdraw: v.Action() == "undo" && v.PostFormValue("previewed") == u.Digest}
 	action.Unsourced = v.PostFormValue("unsourced") != ""
-	action.DryRun, u.Changed = !done && !action.Withdraw, u.Changed || v.action() == "undo" && !action.Withdraw
+	action.DryRun, u.Changed = !done && !action.Withdraw, u.Changed || v.Action() == "undo" && !action.Withdraw
 	if added := v.PostFormValue("added"); action.Withdraw && added != "" {
 		action.Only = inRanges(added, len(table.Rows))
 	}
-	u.Result, err = table.Send(v.Context(), v.merchant, action)
+	u.Result, err = table.Send(v.Context(), v.Merchant, action)
 	if err != nil {
 		if !action.DryRun {
-			u.Mistakes = []string{v.say("elsewhere.stopped", "n", u.Result.Changed)}
+			u.Mistakes = []string{v.Say("elsewhere.stopped", "n", u.Result.Changed)}
 		}
 		return err
 	}
@@ -101,13 +101,13 @@ func (u *elsewhereUploadView) send(v *visit, table *importer.Elsewhere) (err err
 		u.Sheet.remember(v)
 	}
 	if done && u.Result.Indexes != nil {
-		u.Undo = append(v.carried("do", "added", "key", "merchant", formField), hidden{"added", rangesOf(u.Result.Indexes)})
+		u.Undo = append(v.Carried("do", "added", "key", "merchant", FormField), Hidden{Name: "added", Value: rangesOf(u.Result.Indexes)})
 	}
 	return nil
 }
 
 // preview shows all rows of a short table. Of a long one, and after the import, it shows those that stand out.
-func (u *elsewhereUploadView) preview(v *visit, rows []*tableRow, table *importer.Elsewhere) {
+func (u *elsewhereUploadView) preview(v *Visit, rows []*tableRow, table *importer.Elsewhere) {
 	for _, r := range rows {
 		row := &pastRow{tableRow: r}
 		if r.index >= 0 {
@@ -123,13 +123,13 @@ func (u *elsewhereUploadView) preview(v *visit, rows []*tableRow, table *importe
 			r.Tick, r.Ask = "", nil
 		}
 		isPlain := r.isOffered() && r.Holds == nil && row.Doubts == nil && (r.Ticked || row.Recorded)
-		if isPlain && (len(rows) > rowsShown || u.Done || u.Undone) {
+		if isPlain && (len(rows) > RowsShown || u.Done || u.Undone) {
 			u.Plain++
 		} else if !u.Undone || r.Faults != nil {
 			u.Rows = append(u.Rows, row)
 		}
 	}
-	if len(u.Rows) > rowsShown {
+	if len(u.Rows) > RowsShown {
 		slices.SortStableFunc(u.Rows, func(a, b *pastRow) int { return a.urgency() - b.urgency() })
 	}
 	from, to := u.choosePage(v, len(u.Rows))

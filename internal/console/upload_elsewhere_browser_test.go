@@ -14,7 +14,7 @@ import (
 )
 
 // shopsWorkbook writes an invented register with a sheet for each month, and returns its path.
-func shopsWorkbook(s *clearingSite) string {
+func shopsWorkbook(s *ClearingSite) string {
 	const header = "序号,登记日期,旺旺号,订单编号,宝贝,买家实付,问题,返款金额,返款方式,财务处理,经手客服,备注"
 	book := excelize.NewFile()
 	defer book.Close()
@@ -32,48 +32,48 @@ func shopsWorkbook(s *clearingSite) string {
 		"3,2026/12/20,大海,4100000000000000007,收纳盒,39,保价,4,支付宝,,阿玲,",
 		"4,2026/12/21,七七,4100000000000000008,挂钟,139,划痕,20,支付宝,店长已同意,阿玲,",
 	}, {"填表说明", "20元以上先问店长"}} {
-		s.must(book.NewSheet(sheet[0]))
+		s.Must(book.NewSheet(sheet[0]))
 		for i, line := range sheet[1:] {
-			s.must(nil, book.SetSheetRow(sheet[0], fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
+			s.Must(nil, book.SetSheetRow(sheet[0], fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
 		}
 	}
-	s.must(nil, book.SetCellValue("11月", "B3", time.Date(2026, 11, 3, 0, 0, 0, 0, time.UTC)))
-	s.must(nil, book.MergeCell("11月", "J4", "J5"))
-	path := filepath.Join(s.t.TempDir(), "售后返款登记.xlsx")
-	s.must(nil, book.SaveAs(path))
+	s.Must(nil, book.SetCellValue("11月", "B3", time.Date(2026, 11, 3, 0, 0, 0, 0, time.UTC)))
+	s.Must(nil, book.MergeCell("11月", "J4", "J5"))
+	path := filepath.Join(s.T.TempDir(), "售后返款登记.xlsx")
+	s.Must(nil, book.SaveAs(path))
 	return path
 }
 
 func TestShopsOwnWorkbookInBrowser(t *testing.T) {
-	s := newClearingSite(t)
+	s := NewClearingSite(t)
 	records := []int{1, 1, 1, 0, 1, 0, 0, 0}
 	order := func(i int) string { return fmt.Sprint("410000000000000000", i+1) }
 	for i := range records {
-		s.addOrderWithoutAccount(order(i), fmt.Sprint("buyer", i))
+		s.AddOrderWithoutAccount(order(i), fmt.Sprint("buyer", i))
 	}
-	wang := newSmallPhone(newChrome(t, s.site), "wang")
-	wang.open(Root + pastPayoutsPath)
-	wang.run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{shopsWorkbook(s)}))
-	wang.press("button[value=preview]")
-	wang.run(chromedp.SetValue(chromedp.CSS("#f-column_7"), "amount"))
-	wang.press("button[value=preview]")
-	wang.sees("“财务处理”中，哪些值表示该行已经赔付？")
-	wang.sound("past-question")
-	wang.run(click(`[value="pay=财务处理:转好了"]`))
-	wang.press("button[value=preview]")
-	for ask[bool](wang.tab, `!!document.querySelector('.question.open :not(:checked)[value^="ignore="]')`) {
-		wang.run(click(`.question.open :not(:checked)[value^="ignore="]`))
+	wang := NewSmallPhone(NewChrome(t, s.Site), "wang")
+	wang.Open(Root + PastPayoutsPath)
+	wang.Run(chromedp.SetUploadFiles(chromedp.CSS("#f-file"), []string{shopsWorkbook(s)}))
+	wang.Press("button[value=preview]")
+	wang.Run(chromedp.SetValue(chromedp.CSS("#f-column_7"), "amount"))
+	wang.Press("button[value=preview]")
+	wang.Sees("“财务处理”中，哪些值表示该行已经赔付？")
+	wang.Sound("past-question")
+	wang.Run(Click(`[value="pay=财务处理:转好了"]`))
+	wang.Press("button[value=preview]")
+	for Ask[bool](wang.Tab, `!!document.querySelector('.question.open :not(:checked)[value^="ignore="]')`) {
+		wang.Run(Click(`.question.open :not(:checked)[value^="ignore="]`))
 	}
-	wang.press("button[value=preview]")
+	wang.Press("button[value=preview]")
 	for _, line := range []string{"3", "5"} { // they have remarks
-		wang.run(click(`[id="line-11月/` + line + `"] [name=tick]`))
+		wang.Run(Click(`[id="line-11月/` + line + `"] [name=tick]`))
 	}
-	wang.sees("未读取的工作表：填表说明")
-	wang.sound("past-preview")
-	wang.press("button[value=import]")
-	wang.sound("past-done")
+	wang.Sees("未读取的工作表：填表说明")
+	wang.Sound("past-preview")
+	wang.Press("button[value=import]")
+	wang.Sound("past-done")
 	for i, want := range records {
-		if got := s.recordsOf(order(i)); len(got) != want || strings.Contains(fmt.Sprint(got), "王芳") {
+		if got := s.RecordsOf(order(i)); len(got) != want || strings.Contains(fmt.Sprint(got), "王芳") {
 			t.Errorf("order %d has %+v", i+1, got)
 		}
 	}

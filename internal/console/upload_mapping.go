@@ -21,16 +21,16 @@ const (
 	sheetOption = optionPrefix + "sheet"
 )
 
-// selectField is a drop-down list.
-type selectField struct {
+// SelectField is a drop-down list.
+type SelectField struct {
 	Name, Label, Value string
-	Choices            []keyValue // value and label
+	Choices            []KeyValue // value and label
 }
 
-// selected is a list whose value is the submitted one, if it is among the choices.
-func selected(v *visit, name, label string, choices []keyValue) selectField {
-	f := selectField{Name: name, Label: label, Value: v.PostFormValue(name), Choices: choices}
-	if !slices.ContainsFunc(choices, func(c keyValue) bool { return c.Key == f.Value }) {
+// Selected is a list whose value is the submitted one, if it is among the choices.
+func Selected(v *Visit, name, label string, choices []KeyValue) SelectField {
+	f := SelectField{Name: name, Label: label, Value: v.PostFormValue(name), Choices: choices}
+	if !slices.ContainsFunc(choices, func(c KeyValue) bool { return c.Key == f.Value }) {
 		f.Value = ""
 	}
 	return f
@@ -49,40 +49,40 @@ var uploadOptions = []struct {
 	{"encoding", "", []string{"utf-8", "gb18030", "big5", "windows-1252", "windows-1250", "windows-1251", "windows-1253", "windows-1257", "shift_jis", "euc-kr"}},
 }
 
-func optionFields(v *visit, in *importer.Table) (all []selectField) {
-	about, automatic := in.Form.About, keyValue{"", v.say("upload.automatic")}
+func optionFields(v *Visit, in *importer.Table) (all []SelectField) {
+	about, automatic := in.Form.About, KeyValue{Key: "", Value: v.Say("upload.automatic")}
 	if about == columns.Payouts && len(in.Sheets) > 1 {
-		choices := []keyValue{automatic}
+		choices := []KeyValue{automatic}
 		for _, name := range in.Sheets {
-			choices = append(choices, keyValue{name, name})
+			choices = append(choices, KeyValue{Key: name, Value: name})
 		}
-		all = append(all, selected(v, sheetOption, v.say("several.sheet"), choices))
+		all = append(all, Selected(v, sheetOption, v.Say("several.sheet"), choices))
 	}
 	for _, o := range uploadOptions {
 		hasNoDates := o.name == "dates" && about == columns.Payouts
 		if isForOthers := o.about != "" && o.about != about; isForOthers || hasNoDates {
 			continue
 		}
-		choices := []keyValue{automatic}
+		choices := []KeyValue{automatic}
 		for _, value := range o.values {
 			label := strings.ToUpper(value)
 			if o.name != "encoding" {
-				label = v.say("upload.option." + o.name + "." + value)
+				label = v.Say("upload.option." + o.name + "." + value)
 			}
-			choices = append(choices, keyValue{value, label})
+			choices = append(choices, KeyValue{Key: value, Value: label})
 		}
-		all = append(all, selected(v, optionPrefix+o.name, v.say("upload.option."+o.name), choices))
+		all = append(all, Selected(v, optionPrefix+o.name, v.Say("upload.option."+o.name), choices))
 	}
 	if about != columns.Statement {
 		return all
 	}
 	return append(all,
-		selected(v, optionPrefix+"direction", v.say("upload.field.direction"), []keyValue{automatic, {"out", v.say("upload.direction.out")}, {"signed", v.say("upload.direction.signed")}}),
-		selected(v, optionPrefix+"balance", v.say("upload.field.balance"), []keyValue{automatic, {unused, v.say("upload.unused")}}))
+		Selected(v, optionPrefix+"direction", v.Say("upload.field.direction"), []KeyValue{automatic, {Key: "out", Value: v.Say("upload.direction.out")}, {Key: "signed", Value: v.Say("upload.direction.signed")}}),
+		Selected(v, optionPrefix+"balance", v.Say("upload.field.balance"), []KeyValue{automatic, {Key: unused, Value: v.Say("upload.unused")}}))
 }
 
 // mappingOf is the detected mapping with the person's changes; nil if there are none.
-func mappingOf(detected *importer.Table, questions []columnQuestion, options []selectField) *columns.Layout {
+func mappingOf(detected *importer.Table, questions []columnQuestion, options []SelectField) *columns.Layout {
 	chosen := map[string]string{}
 	for _, f := range options {
 		chosen[strings.TrimPrefix(f.Name, optionPrefix)] = f.Value
@@ -123,9 +123,9 @@ const mappingLife, mappingCookie = 365 * 24 * 60 * 60, "amends_mapping_"
 
 // recallMapping fills in the form of a newly chosen file as it was when this browser last imported
 // one with the same headings for the merchant. A cookie holds it, so every node has it.
-func (u *upload) recallMapping(v *visit, in *importer.Table) {
-	u.Headings = hashOf(v.merchant.ID() + "\n" + columns.Headings(in.Header))
-	if k, err := cookieOf(v.Request, mappingCookie+u.Headings); err == nil {
+func (u *upload) recallMapping(v *Visit, in *importer.Table) {
+	u.Headings = HashOf(v.Merchant.ID() + "\n" + columns.Headings(in.Header))
+	if k, err := CookieOf(v.Request, mappingCookie+u.Headings); err == nil {
 		u.saved, _ = url.ParseQuery(k.Value) // whatever is left of it is checked against the choices
 	}
 	if v.PostFormValue("headings") == u.Headings {
@@ -145,24 +145,24 @@ func (u *upload) recallMapping(v *visit, in *importer.Table) {
 }
 
 // lists are those of the columns and the options.
-func (u *upload) lists() []selectField {
+func (u *upload) lists() []SelectField {
 	all := slices.Clone(u.Options)
 	for _, q := range u.Columns {
-		all = append(all, q.selectField)
+		all = append(all, q.SelectField)
 	}
 	return all
 }
 
 // rememberMapping saves the form's choices beside some further ones, or forgets earlier ones if there are none.
-func (u *upload) rememberMapping(v *visit, chosen url.Values) {
+func (u *upload) rememberMapping(v *Visit, chosen url.Values) {
 	for _, f := range u.lists() {
 		if f.Value != "" && f.Name != optionPrefix+"encoding" && f.Name != sheetOption { // the next file may have another
 			chosen.Set(f.Name, f.Value)
 		}
 	}
-	k := cookie(v.Request, mappingCookie+u.Headings, chosen.Encode())
+	k := Cookie(v.Request, mappingCookie+u.Headings, chosen.Encode())
 	if k.Path, k.MaxAge = v.URL.Path, mappingLife; len(chosen) == 0 {
 		k.MaxAge = -1
 	}
-	http.SetCookie(v.w, k)
+	http.SetCookie(v.Writer, k)
 }

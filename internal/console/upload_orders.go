@@ -14,16 +14,16 @@ import (
 
 // orderUploadHandler imports a marketplace's export of orders. There the platform also decides
 // whether the owner may.
-var orderUploadHandler = handler{
-	of: &orderUploadPage, actions: []string{"preview", "import", "allow", "forbid"},
-	get: showOrderUpload,
-	post: func(v *visit) (any, error) {
-		if action := v.action(); action != "allow" && action != "forbid" {
+var orderUploadHandler = Handler{
+	Of: &OrderUploadPage, Actions: []string{"preview", "import", "allow", "forbid"},
+	Get: showOrderUpload,
+	Post: func(v *Visit) (any, error) {
+		if action := v.Action(); action != "allow" && action != "forbid" {
 			return showOrderUpload(v)
 		}
 		err := setOrderUploads(v)
 		if err == nil {
-			return v.goTo(v.address())
+			return v.GoTo(v.Address())
 		}
 		view, failed := showOrderUpload(v)
 		return view, cmp.Or(failed, err)
@@ -48,100 +48,100 @@ type orderUploadView struct {
 	Result   *importer.OrderResult
 	Warnings []string
 	Typed    bool        // the shop should type accounts in, because the file has none
-	Failure  *problemBox // after some orders were stored
+	Failure  *ProblemBox // after some orders were stored
 }
 
 // Stored counts the orders that were added or replaced.
 func (o *orderUploadView) Stored() int { return o.Result.Rows - o.Result.Older }
 
-func setOrderUploads(v *visit) error {
-	allow := v.action() == "allow"
+func setOrderUploads(v *Visit) error {
+	allow := v.Action() == "allow"
 	if allow {
-		if err := v.confirm(confirmation{Action: "order_uploads"}); err != nil {
+		if err := v.Confirm(Confirmation{Action: "order_uploads"}); err != nil {
 			return err
 		}
 	}
-	_, err := v.merchant.SetOrderUploads(v.Context(), allow, v.key(""))
+	_, err := v.Merchant.SetOrderUploads(v.Context(), allow, v.Key(""))
 	return err
 }
 
-func showOrderUpload(v *visit) (_ any, err error) {
-	permission, err := v.merchant.OrderUploads(v.Context())
+func showOrderUpload(v *Visit) (_ any, err error) {
+	permission, err := v.Merchant.OrderUploads(v.Context())
 	if err != nil {
 		return nil, err
 	}
-	view := &orderUploadView{upload: newUpload(v), May: v.can("put-orders"), Pay: v.open(&payPage), OwnerMay: permission.Allowed, Decides: v.can("set-order-uploads")}
-	if v.runsOwnShops() && !view.OwnerMay { // they upload as the administrator
+	view := &orderUploadView{upload: newUpload(v), May: v.Can("put-orders"), Pay: v.Open(&PayPage), OwnerMay: permission.Allowed, Decides: v.Can("set-order-uploads")}
+	if v.RunsOwnShops() && !view.OwnerMay { // they upload as the administrator
 		view.Decides = false
 	}
 	if !hasUpload(v) {
 		return view, nil
 	}
 	if !view.May {
-		return view, v.wrong("order_upload.forbidden")
+		return view, v.Wrong("order_upload.forbidden")
 	}
 	in, err := view.open(v, importer.OrderForm)
 	defer func() { err = errors.Join(err, in.Close()) }()
 	if err != nil {
 		return view, err
 	}
-	orders, err := importer.ReadOrders(v.Context(), v.api, in, []string{v.merchant.ID()})
+	orders, err := importer.ReadOrders(v.Context(), v.API, in, []string{v.Merchant.ID()})
 	if err != nil {
 		return view, view.explain(v, err)
 	}
 	view.Ready, view.Count, view.Notes = true, orders.Count, in.Notes()
 	if in.TotalAfterRefunds() {
-		view.Notes = append(view.Notes, v.say("order_upload.after_refunds"))
+		view.Notes = append(view.Notes, v.Say("order_upload.after_refunds"))
 	}
 	if view.confirmed(v) {
 		view.rememberMapping(v, url.Values{})
 		return view.store(v, in, orders)
 	}
-	result, err := orders.Preview(v.Context(), v.merchant, func(int) {})
+	result, err := orders.Preview(v.Context(), v.Merchant, func(int) {})
 	view.show(v, result.First)
 	view.Warnings, view.Older = result.Warnings(in), result.Older
-	view.Shop, view.OtherShop = merchantName(v, v.pinnedMerchant()), shopWithOrders(v, view.Preview)
+	view.Shop, view.OtherShop = MerchantName(v, v.PinnedMerchant()), shopWithOrders(v, view.Preview)
 	return view, err
 }
 
 // show lists orders, with a column for each field that has a value.
-func (o *orderUploadView) show(v *visit, orders []types.OrderPreview) {
+func (o *orderUploadView) show(v *Visit, orders []types.OrderPreview) {
 	o.Preview = make([][]string, len(orders))
 	for _, f := range importer.OrderForm.Fields {
 		if !slices.ContainsFunc(orders, func(order types.OrderPreview) bool { return previewText(v, &order, f.Name) != "" }) {
 			continue
 		}
-		o.Heads = append(o.Heads, v.say("upload.field."+f.Name))
+		o.Heads = append(o.Heads, v.Say("upload.field."+f.Name))
 		for i := range orders {
 			o.Preview[i] = append(o.Preview[i], cmp.Or(previewText(v, &orders[i], f.Name), "–"))
 		}
 	}
 }
 
-func previewText(v *visit, o *types.OrderPreview, field string) string {
-	total, _ := showMoney(o.Total) // it accepts Money
+func previewText(v *Visit, o *types.OrderPreview, field string) string {
+	total, _ := ShowMoney(o.Total) // it accepts Money
 	texts := map[string]string{
-		"order_no": o.OrderNo, "total": total, "customer": o.Customer, "payee": o.Payee, "state": orderState(v, o.State), "item": o.Item,
-		"placed_at": cmp.Or(v.at(o.PlacedAt), &moment{}).Text, "completed_at": cmp.Or(v.at(o.CompletedAt), &moment{}).Text,
+		"order_no": o.OrderNo, "total": total, "customer": o.Customer, "payee": o.Payee, "state": OrderState(v, o.State), "item": o.Item,
+		"placed_at": cmp.Or(v.At(o.PlacedAt), &Moment{}).Text, "completed_at": cmp.Or(v.At(o.CompletedAt), &Moment{}).Text,
 		"other_numbers": strings.Join(domain.Each(o.OtherNumbers), " "), "tracking_numbers": strings.Join(domain.Each(o.TrackingNumbers), " "),
 	}
 	if o.Refunded != nil {
-		texts["refunded"], _ = showMoney(o.Refunded)
+		texts["refunded"], _ = ShowMoney(o.Refunded)
 	}
 	return texts[field]
 }
 
 // lacksAccounts reports whether the shop pays to accounts on orders that have none, and the person can change that.
-func (o *orderUploadView) lacksAccounts(v *visit) bool {
-	p, err := v.nextPolicy()
-	return err == nil && p.PayeeSource == domain.PayeeSourceOrder && !o.Result.HasPayees && v.open(&limitsPage)
+func (o *orderUploadView) lacksAccounts(v *Visit) bool {
+	p, err := v.NextPolicy()
+	return err == nil && p.PayeeSource == domain.PayeeSourceOrder && !o.Result.HasPayees && v.Open(&LimitsPage)
 }
 
 // store imports the orders. If that takes several batches, the page is sent while it runs, so that
 // the browser shows progress without a script and without asking another node.
-func (o *orderUploadView) store(v *visit, in *importer.Table, orders *importer.Orders) (any, error) {
+func (o *orderUploadView) store(v *Visit, in *importer.Table, orders *importer.Orders) (any, error) {
 	var stream *pageStream
-	result, err := orders.Store(v.Context(), v.merchant, func(stored int) {
+	result, err := orders.Store(v.Context(), v.Merchant, func(stored int) {
 		if stream == nil {
 			o.Started = true
 			stream = startStream(v, o)
@@ -153,12 +153,12 @@ func (o *orderUploadView) store(v *visit, in *importer.Table, orders *importer.O
 		o.Started, o.Result, o.Warnings = true, &result, result.Warnings(in)
 		o.Typed = o.lacksAccounts(v)
 	case stream != nil:
-		o.Failure = v.problem(err)
-		o.Failure.Notes = append(o.Failure.Notes, v.say("order_upload.partial", "n", result.Rows))
+		o.Failure = v.Problem(err)
+		o.Failure.Notes = append(o.Failure.Notes, v.Say("order_upload.partial", "n", result.Rows))
 	}
 	if stream == nil {
 		return o, err
 	}
 	stream.finish(o)
-	return answered{}, nil
+	return Answered{}, nil
 }

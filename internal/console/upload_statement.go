@@ -23,11 +23,11 @@ import (
 const statementImportTimeout = 10 * time.Minute
 
 // statementUploadHandler reconciles a rail's statement file with the ledger.
-var statementUploadHandler = handler{of: &statementUploadPage, actions: []string{"preview", "import"}, get: showStatementUpload, post: showStatementUpload}
+var statementUploadHandler = Handler{Of: &StatementUploadPage, Actions: []string{"preview", "import"}, Get: showStatementUpload, Post: showStatementUpload}
 
 type statementUploadView struct {
 	upload
-	Rail       selectField
+	Rail       SelectField
 	From, Last string // the period, both days included
 	Choice     bool   // the person may leave each line to its payout's merchant
 	Only       bool
@@ -55,11 +55,11 @@ type fileTotal struct {
 }
 
 // fileTotals leaves out fees of zero: a bank's file has its fees among the debits, without marking them.
-func fileTotals(v *visit, t types.StatementTotals) (all []fileTotal) {
+func fileTotals(v *Visit, t types.StatementTotals) (all []fileTotal) {
 	for _, total := range [][2]string{{"debits", t.Debits}, {"credits", t.Credits}, {"fees", t.Fees}, {"balance", t.ClosingBalance}} {
-		name, sum := total[0], types.Sum{Amount: total[1], Currency: cmp.Or(t.Currency, v.about.Profile.Currency)}
-		if sum.Amount != "" && (name != "fees" || minorOf(sum) != 0) {
-			all = append(all, fileTotal{v.say("statement_upload.total." + name), sum})
+		name, sum := total[0], types.Sum{Amount: total[1], Currency: cmp.Or(t.Currency, v.About.Profile.Currency)}
+		if sum.Amount != "" && (name != "fees" || MinorOf(sum) != 0) {
+			all = append(all, fileTotal{v.Say("statement_upload.total." + name), sum})
 		}
 	}
 	return all
@@ -70,17 +70,17 @@ type statementLine struct {
 	Amount types.Money
 }
 
-func showStatementUpload(v *visit) (_ any, err error) {
+func showStatementUpload(v *Visit) (_ any, err error) {
 	if v.Method == http.MethodGet && v.URL.Query().Get("download") == types.SandboxRail {
 		return sendSandboxStatement(v)
 	}
-	books, err := v.merchant.Reconciliation(v.Context())
+	books, err := v.Merchant.Reconciliation(v.Context())
 	if err != nil {
 		return nil, err
 	}
-	view := &statementUploadView{upload: newUpload(v), From: v.PostFormValue("from"), Last: v.PostFormValue("to"), Choice: v.caller.Merchant == ""}
+	view := &statementUploadView{upload: newUpload(v), From: v.PostFormValue("from"), Last: v.PostFormValue("to"), Choice: v.Caller.Merchant == ""}
 	view.Only = !view.Choice || v.PostFormValue("only") != ""
-	view.Choice = view.Choice && !v.oneShop()
+	view.Choice = view.Choice && !v.OneShop()
 	view.Account, view.AsIs = v.PostFormValue(optionPrefix+"account"), v.PostFormValue(optionPrefix+"as_is") != ""
 	b := view.statement(v, books.Rails)
 	view.NoPayments = view.Sandbox && sandboxPaidNothing(v)
@@ -98,49 +98,49 @@ func showStatementUpload(v *visit) (_ any, err error) {
 }
 
 // statement offers the rails, and returns a statement of the chosen one.
-func (s *statementUploadView) statement(v *visit, rails []types.StatementRail) *statementfile.Statement {
+func (s *statementUploadView) statement(v *Visit, rails []types.StatementRail) *statementfile.Statement {
 	b := &statementfile.Statement{AsIs: s.AsIs, Accounts: strings.FieldsFunc(s.Account, func(r rune) bool { return r == ',' || r == '，' })}
-	var choices []keyValue
+	var choices []KeyValue
 	if len(rails) != 1 {
-		choices = []keyValue{{"", v.say("todo.resolution.choose")}}
+		choices = []KeyValue{{Key: "", Value: v.Say("todo.resolution.choose")}}
 	}
 	for _, r := range rails {
-		choices, s.Sandbox = append(choices, keyValue{r.Rail, railtext.Name(string(v.lang), r.Rail)}), s.Sandbox || r.Rail == types.SandboxRail
+		choices, s.Sandbox = append(choices, KeyValue{Key: r.Rail, Value: railtext.Name(string(v.Lang), r.Rail)}), s.Sandbox || r.Rail == types.SandboxRail
 		if r.Rail == v.PostFormValue("rail") {
 			b.Rail = r.Rail
 		}
 	}
-	s.Rail = selected(v, "rail", explain.Header(v.lang, "", "rail"), choices)
+	s.Rail = Selected(v, "rail", explain.Header(v.Lang, "", "rail"), choices)
 	return b
 }
 
 // setPeriod converts the form's last day to the exclusive end that an import has.
-func (s *statementUploadView) setPeriod(v *visit, b *statementfile.Statement) error {
+func (s *statementUploadView) setPeriod(v *Visit, b *statementfile.Statement) error {
 	if s.From == "" && s.Last == "" {
 		return nil
 	}
 	if _, err := time.Parse(time.DateOnly, s.From); err != nil {
-		return v.wrongField("from", "upload.usage.time")
+		return v.WrongField("from", "upload.usage.time")
 	}
 	last, err := time.Parse(time.DateOnly, s.Last)
 	if err != nil {
-		return v.wrongField("to", "upload.usage.time")
+		return v.WrongField("to", "upload.usage.time")
 	}
 	b.From, b.To = s.From, last.AddDate(0, 0, 1).Format(time.DateOnly)
 	return nil
 }
 
 // reconcile imports the statement if its preview was confirmed, and else makes a dry run.
-func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) error {
+func (s *statementUploadView) reconcile(v *Visit, b *statementfile.Statement) error {
 	if b.Rail == "" {
-		return v.wrongField("rail", "upload.usage.rail")
+		return v.WrongField("rail", "upload.usage.rail")
 	}
 	if err := s.setPeriod(v, b); err != nil {
 		return err
 	}
-	session := &statementfile.Session{Client: v.api, Fresh: client.MinPosition(v.caller.Position), Actor: domain.Actor{Role: domain.Role(v.caller.Role), ID: v.caller.Subject}}
+	session := &statementfile.Session{Client: v.API, Fresh: client.MinPosition(v.Caller.Position), Actor: domain.Actor{Role: domain.Role(v.Caller.Role), ID: v.Caller.Subject}}
 	if s.Only {
-		session.Only = v.merchant.ID()
+		session.Only = v.Merchant.ID()
 	}
 	dry := !s.confirmed(v)
 	ctx := v.Context()
@@ -151,13 +151,13 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 	}
 	results, err := statementfile.Import(ctx, session, b, statementfile.Options{DryRun: dry})
 	if b.Incomplete {
-		s.Mistakes = append(s.Mistakes, capital(v.lang, v.say("bill.incomplete")))
+		s.Mistakes = append(s.Mistakes, Capital(v.Lang, v.Say("bill.incomplete")))
 	}
 	if said, ok := errors.AsType[*types.Problem](err); ok && said.Status == http.StatusNotFound {
-		return v.wrong("statement_upload.unknown_merchant")
+		return v.Wrong("statement_upload.unknown_merchant")
 	}
 	if limit, ok := errors.AsType[*statementfile.BreakLimitError](err); ok {
-		return &mistake{text: capital(v.lang, limit.Message)}
+		return &Mistake{Text: Capital(v.Lang, limit.Message)}
 	}
 	if err != nil {
 		return err
@@ -170,7 +170,7 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 		s.Totals = append(s.Totals, fileTotals(v, t)...)
 	}
 	if b.OnlyTrades() {
-		s.Notes = append(s.Notes, v.say("bill.trades"))
+		s.Notes = append(s.Notes, v.Say("bill.trades"))
 	}
 	s.Imported, s.Summary = !dry, statementfile.Summarize(results)
 	if s.Imported {
@@ -180,10 +180,10 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 	for _, r := range results {
 		switch {
 		case r.Result == statementfile.LineAgrees:
-		case len(s.Lines) == rowsShown:
+		case len(s.Lines) == RowsShown:
 			s.More++
 		default:
-			r.Words = capital(v.lang, amounts(r.Words))
+			r.Words = Capital(v.Lang, Amounts(r.Words))
 			s.Lines = append(s.Lines, statementLine{r, *workflow.WireMoney(r.Money)})
 		}
 	}
@@ -192,12 +192,12 @@ func (s *statementUploadView) reconcile(v *visit, b *statementfile.Statement) er
 
 // countOpen is the count on the Finance page, or nil if it cannot be read.
 // The import has succeeded all the same, and Finance reports the cause.
-func countOpen(v *visit) *int {
-	books, err := v.merchant.Reconciliation(v.Context())
+func countOpen(v *Visit) *int {
+	books, err := v.Merchant.Reconciliation(v.Context())
 	if err != nil {
 		return nil
 	}
-	closing, err := shownClosing(v, books)
+	closing, err := ShownClosing(v, books)
 	if err != nil || closing.Bank == nil {
 		return nil
 	}
@@ -206,27 +206,27 @@ func countOpen(v *visit) *int {
 
 // sandboxPaidNothing asks the list of payouts, because the statement reads all of the merchant's events.
 // In doubt it is false: the download reports an empty statement too.
-func sandboxPaidNothing(v *visit) bool {
+func sandboxPaidNothing(v *Visit) bool {
 	mayBePaid := []string{string(domain.Submitted), string(domain.Unknown), string(domain.Paid), string(domain.Returned)}
-	page, err := v.merchant.PayoutsPage(v.Context(), client.PayoutFilter{Rail: types.SandboxRail, Statuses: mayBePaid}, client.Page{Limit: 1})
+	page, err := v.Merchant.PayoutsPage(v.Context(), client.PayoutFilter{Rail: types.SandboxRail, Statuses: mayBePaid}, client.Page{Limit: 1})
 	return err == nil && len(page.Payouts) == 0
 }
 
 // sendSandboxStatement sends a file that this page accepts.
-func sendSandboxStatement(v *visit) (any, error) {
-	statement, err := v.merchant.SandboxStatement(v.Context())
+func sendSandboxStatement(v *Visit) (any, error) {
+	statement, err := v.Merchant.SandboxStatement(v.Context())
 	if err != nil {
 		return nil, err
 	}
 	if len(statement.Lines) == 0 {
-		return nil, v.wrong("statement_upload.sandbox.empty")
+		return nil, v.Wrong("statement_upload.sandbox.empty")
 	}
 	rows := [][]string{{"reference", "outcome", "amount", "currency", "settled_at"}}
 	for _, l := range statement.Lines {
-		rows = append(rows, []string{l.Reference, l.Outcome, l.Money.Amount, l.Money.Currency, l.SettledAt.In(v.zone).Format(time.RFC3339)})
+		rows = append(rows, []string{l.Reference, l.Outcome, l.Money.Amount, l.Money.Currency, l.SettledAt.In(v.Zone).Format(time.RFC3339)})
 	}
-	v.w.Header().Set("Content-Type", "text/csv; charset=utf-8")
-	v.w.Header().Set("Content-Disposition", `attachment; filename="sandbox-statement.csv"`)
-	_ = csv.NewWriter(v.w).WriteAll(rows) // a browser that is gone needs no response
-	return answered{}, nil
+	v.Writer.Header().Set("Content-Type", "text/csv; charset=utf-8")
+	v.Writer.Header().Set("Content-Disposition", `attachment; filename="sandbox-statement.csv"`)
+	_ = csv.NewWriter(v.Writer).WriteAll(rows) // a browser that is gone needs no response
+	return Answered{}, nil
 }

@@ -12,30 +12,30 @@ import (
 
 func TestWrongStatementAsksBeforeItBooks(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.pay("o1", "14.10")
-	b, m := s.upToDate(apitest.Finance), s.As(apitest.Finance).Merchant("m1")
+	s := NewSite(t)
+	no := s.Pay("o1", "14.10")
+	b, m := s.UpToDate(apitest.Finance), s.As(apitest.Finance).Merchant("m1")
 	books, err := m.Reconciliation(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	file := "本方账号,交易日期,摘要,借方发生额,贷方发生额\n7001,2026-01-01,@,,14.10\n7002,2026-01-01,@,,14.10\n"
-	page := b.upload("/upload/statement", "bank.csv", []byte(strings.ReplaceAll(file, "@", no)), "rail", "sandbox")
-	page.has(t, "*7001, *7002", english("statement_upload.account"))
-	page = b.pressOn(page, "preview", "option_account", "7001")
-	page.has(t, "look swapped", english("statement_upload.as_is"))
+	page := b.Upload("/upload/statement", "bank.csv", []byte(strings.ReplaceAll(file, "@", no)), "rail", "sandbox")
+	page.Has(t, "*7001, *7002", English("statement_upload.account"))
+	page = b.PressOn(page, "preview", "option_account", "7001")
+	page.Has(t, "look swapped", English("statement_upload.as_is"))
 	if after, err := m.Reconciliation(t.Context()); err != nil || len(after.Breaks) != len(books.Breaks) {
 		t.Errorf("breaks: %+v, %v", after.Breaks, err)
 	}
-	page = b.pressOn(page, "preview", "option_as_is", "yes")
-	b.pressOn(page, "import").has(t, `id="uploaded"`, "*7002")
+	page = b.PressOn(page, "preview", "option_as_is", "yes")
+	b.PressOn(page, "import").Has(t, `id="uploaded"`, "*7002")
 }
 
 func TestRefusedStatementsAreExplained(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.pay("o1", "14.10")
-	b := s.upToDate(apitest.Finance)
+	s := NewSite(t)
+	s.Pay("o1", "14.10")
+	b := s.UpToDate(apitest.Finance)
 	const header, row = "reference,outcome,amount,settled_at\n", "X-1,paid,1.00,2026-01-01\n"
 	var unknown strings.Builder
 	for n := range domain.MaxOpenBreaks + 1 {
@@ -47,26 +47,26 @@ func TestRefusedStatementsAreExplained(t *testing.T) {
 		"problem.field.lines":      strings.Repeat("X-1,paid,9000000000000.00,2026-01-01\n", 2),
 		"upload.usage.period":      "X-1,paid,1.00,\n",
 	} {
-		page := b.upload("/upload/statement", "bank.csv", []byte(header+rows), "rail", "sandbox")
-		page.has(t, fragment(key))
+		page := b.Upload("/upload/statement", "bank.csv", []byte(header+rows), "rail", "sandbox")
+		page.Has(t, Fragment(key))
 	}
-	page := b.upload("/upload/statement", "bank.csv", []byte("merchant,"+header+"m9,"+row), "rail", "sandbox")
-	page.has(t, english("statement_upload.unknown_merchant"))
+	page := b.Upload("/upload/statement", "bank.csv", []byte("merchant,"+header+"m9,"+row), "rail", "sandbox")
+	page.Has(t, English("statement_upload.unknown_merchant"))
 }
 
 func TestPreviewOfAStatementWithoutNumbers(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	no := s.pay("o1", "14.10")
-	file := "交易日期,摘要,借方发生额,贷方发生额,余额\n2020-01-01,货款,,20.00,20.00\n" + s.today() + ",转账,14.10,,5.90\n"
-	page := s.upToDate(apitest.Finance).upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
-	page.has(t, english("bill.to_pair", "n", 1), english("statement_upload.total.debits")+"</dt><dd>¥14.10<", english("statement_upload.total.balance")+"</dt><dd>¥5.90<")
-	page.lacks(t, no, english("statement_upload.breaks"), english("statement_upload.total.fees"))
+	s := NewSite(t)
+	no := s.Pay("o1", "14.10")
+	file := "交易日期,摘要,借方发生额,贷方发生额,余额\n2020-01-01,货款,,20.00,20.00\n" + s.Today() + ",转账,14.10,,5.90\n"
+	page := s.UpToDate(apitest.Finance).Upload("/upload/statement", "bank.csv", []byte(file), "rail", "sandbox")
+	page.Has(t, English("bill.to_pair", "n", 1), English("statement_upload.total.debits")+"</dt><dd>¥14.10<", English("statement_upload.total.balance")+"</dt><dd>¥5.90<")
+	page.Lacks(t, no, English("statement_upload.breaks"), English("statement_upload.total.fees"))
 }
 
 func TestCloseDayOfAllMerchants(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := NewSite(t)
 	other := s.As(apitest.Platform).Merchant("m2")
 	_, err := other.Put(t.Context(), types.MerchantPut{
 		Profile: types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "chief", Phone: "+8613800138002"},
@@ -74,12 +74,12 @@ func TestCloseDayOfAllMerchants(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := s.upToDate(apitest.Finance)
-	page := b.get(Root + "/finance?merchant=m1")
-	page.has(t, english("finance.close_all"))
-	page = b.pressOn(page, "close", "day", "2026-01-01", "all", "yes")
-	page.has(t, english("confirm.close_all.effect"))
-	b.confirmed(page)
+	b := s.UpToDate(apitest.Finance)
+	page := b.Get(Root + "/finance?merchant=m1")
+	page.Has(t, English("finance.close_all"))
+	page = b.PressOn(page, "close", "day", "2026-01-01", "all", "yes")
+	page.Has(t, English("confirm.close_all.effect"))
+	b.Confirmed(page)
 	if books, err := other.Reconciliation(t.Context()); err != nil || len(books.ClosedDays) != 1 {
 		t.Errorf("the other merchant has closed %+v, %v", books.ClosedDays, err)
 	}
@@ -87,16 +87,16 @@ func TestCloseDayOfAllMerchants(t *testing.T) {
 
 func TestColumnsOfAStatementAreRemembered(t *testing.T) {
 	t.Parallel()
-	b := newSite(t).upToDate(apitest.Finance)
-	upload := func(row string) shown {
-		return b.upload("/upload/statement", "bank.csv", []byte("哪天,写明,进账,还剩\n"+row), "rail", "sandbox")
+	b := NewSite(t).UpToDate(apitest.Finance)
+	upload := func(row string) Shown {
+		return b.Upload("/upload/statement", "bank.csv", []byte("哪天,写明,进账,还剩\n"+row), "rail", "sandbox")
 	}
 	page := upload("2020-01-01,货款,20.00,20.00\n")
-	if strings.Contains(page.html, `value="import"`) {
+	if strings.Contains(page.HTML, `value="import"`) {
 		t.Fatal("the file is recognized")
 	}
-	b.pressOn(b.pressOn(page, "preview", "column_0", "settled_at", "column_1", "reference", "column_2", "in", "column_3", "balance"), "import")
+	b.PressOn(b.PressOn(page, "preview", "column_0", "settled_at", "column_1", "reference", "column_2", "in", "column_3", "balance"), "import")
 	page = upload("2020-02-01,货款,5.00,25.00\n")
-	page.has(t, `id="recalled"`)
-	b.pressOn(page, "import").has(t, `id="uploaded"`)
+	page.Has(t, `id="recalled"`)
+	b.PressOn(page, "import").Has(t, `id="uploaded"`)
 }

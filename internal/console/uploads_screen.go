@@ -1,4 +1,4 @@
 package console
 
-// uploadsScreen has the pages.
-var uploadsScreen = screen{templates: templateFiles, handlers: []handler{batchHandler, severalHandler, elsewhereUploadHandler, orderUploadHandler, statementUploadHandler}}
+// UploadsScreen has the pages.
+var UploadsScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{batchHandler, severalHandler, elsewhereUploadHandler, orderUploadHandler, statementUploadHandler}}

@@ -17,67 +17,67 @@ import (
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// visit is one request for a page, by somebody who is logged in.
-type visit struct {
+// Visit is one request for a page, by somebody who is logged in.
+type Visit struct {
 	*http.Request
-	c    *Console
-	w    http.ResponseWriter
-	page *page
-	lang explain.Lang
-	// panel limits a visit from the pay panel; nil for any other.
-	panel *panel.Link
+	Console *Console
+	Writer  http.ResponseWriter
+	Page    *Page
+	Lang    explain.Lang
+	// Panel limits a visit from the pay panel; nil for any other.
+	Panel *panel.Link
 
-	// api is the API as this person: what it refuses them, the page refuses.
-	api     *client.Client
-	horizon *horizon
-	caller  types.Caller
-	// administrator and owner are the API in these roles, for an administrator at a shop of their own;
-	// nil otherwise. ownShop is one of their shops, on every page. See joinRoles.
-	administrator, owner *client.Client
-	ownShop              string
-	// shops are the ledger's first merchants, for a person who may list them.
-	shops []types.Balance
+	// API is the API as this person: what it refuses them, the page refuses.
+	API     *client.Client
+	Horizon *horizon
+	Caller  types.Caller
+	// Administrator and Owner are the API in these roles, for an administrator at a shop of their own;
+	// nil otherwise. OwnShop is one of their shops, on every page. See joinRoles.
+	Administrator, Owner *client.Client
+	OwnShop              string
+	// Shops are the ledger's first merchants, for a person who may list them.
+	Shops []types.Balance
 	// shopsUnknown says that their list is being prepared, so there may be any number.
 	shopsUnknown bool
-	// merchant is the one that the page is about, and about what the API says of it; it
+	// Merchant is the one that the page is about, and about what the API says of it; it
 	// is empty for who has no right to look at it.
-	merchant client.Merchant
-	about    types.Merchant
-	zone     *time.Location
+	Merchant client.Merchant
+	About    types.Merchant
+	Zone     *time.Location
 
-	tasks  *types.Tasks // what waits, once it was asked for
+	Tasks  *types.Tasks // what waits, once it was asked for
 	depth  taskDepth    // of tasks
-	others []otherShop  // see otherShops
-	form   *form        // that the answer has: see newForm
+	others []otherShop  // see OtherShops
+	form   *Form        // that the answer has: see NewForm
 
 	stepID       string          // that the address named
 	kept         *keptStep       // nil unless the visit shows a step
 	droppedSteps map[string]bool // by the cookie's name
 
-	unreadShops  []string // the merchants that otherShops left out
-	showsAnswers bool     // see noteAnswersShown
+	UnreadShops  []string // the merchants that OtherShops left out
+	ShowsAnswers bool     // see noteAnswersShown
 
 	viewsDown bool           // a read has failed, so the frame does not wait for another
-	deciding  *domain.Policy // see nextPolicy
+	Deciding  *domain.Policy // see NextPolicy
 
-	reasonLabels map[string]string // by code; nil until a page needs one
+	ReasonLabels map[string]string // by code; nil until a page needs one
 }
 
 // patience bounds what a page waits for the API: it is in the same process, and a person
 // looks at the screen.
 const patience = 15 * time.Second
 
-// clientFor is the API as whoever has a token.
-func (c *Console) clientFor(r *http.Request, token string) (*client.Client, *horizon) {
+// ClientFor is the API as whoever has a token.
+func (c *Console) ClientFor(r *http.Request, token string) (*client.Client, *horizon) {
 	return c.clientWith(r, token, nil)
 }
 
-// clientWith is clientFor with inprocess.Transport.TokenFor.
+// clientWith is ClientFor with inprocess.Transport.TokenFor.
 func (c *Console) clientWith(r *http.Request, token string, tokenFor func(operation string) string) (*client.Client, *horizon) {
-	direct := &inprocess.Transport{Handler: c.o.API, Remote: r.RemoteAddr, Log: c.o.Log, TokenFor: tokenFor}
+	direct := &inprocess.Transport{Handler: c.Options.API, Remote: r.RemoteAddr, Log: c.Options.Log, TokenFor: tokenFor}
 	seen := &horizon{RoundTripper: watchedReads{direct}}
 	api, err := client.New("http://localhost", client.Options{
-		Tokens: client.Token(token), Transport: seen, Language: string(languageOf(r)), UserAgent: "amends-console",
+		Tokens: client.Token(token), Transport: seen, Language: string(LanguageOf(r)), UserAgent: "amends-console",
 		Patience: patience, TryTimeout: patience,
 	})
 	if err != nil {
@@ -86,25 +86,25 @@ func (c *Console) clientWith(r *http.Request, token string, tokenFor func(operat
 	return api, seen
 }
 
-// can tells whether an operation of the API is open to the person: a button for what is
+// Can tells whether an operation of the API is open to the person: a button for what is
 // not is never shown.
-func (v *visit) can(operation string) bool { return slices.Contains(v.caller.Operations, operation) }
+func (v *Visit) Can(operation string) bool { return slices.Contains(v.Caller.Operations, operation) }
 
-// meet finds out who the person is and which merchant the page is about.
-func (v *visit) meet() error {
+// Meet finds out who the person is and which merchant the page is about.
+func (v *Visit) Meet() error {
 	ctx := v.Context()
 	var err error
-	if v.caller, err = v.api.Caller(ctx); err != nil {
+	if v.Caller, err = v.API.Caller(ctx); err != nil {
 		return err
 	}
-	v.zone = time.UTC
-	if v.can("list-merchants") {
-		v.shops = v.firstShops(v.api)
+	v.Zone = time.UTC
+	if v.Can("list-merchants") {
+		v.Shops = v.firstShops(v.API)
 	}
 	if err := v.joinRoles(); err != nil {
 		return err
 	}
-	id := v.caller.Merchant
+	id := v.Caller.Merchant
 	if id == "" {
 		if id, err = v.merchantOfPayout(); err != nil {
 			return err
@@ -117,74 +117,74 @@ func (v *visit) meet() error {
 		v.useOwnZone()
 		return nil
 	}
-	v.merchant = v.api.Merchant(id)
-	if !v.can("get-merchant") {
+	v.Merchant = v.API.Merchant(id)
+	if !v.Can("get-merchant") {
 		return nil
 	}
-	about, err := v.merchant.Get(ctx)
+	about, err := v.Merchant.Get(ctx)
 	if err != nil {
-		if v.caller.Merchant == "" && client.IsNotFound(err) { // one that was typed, or is of another ledger
-			v.merchant = client.Merchant{}
+		if v.Caller.Merchant == "" && client.IsNotFound(err) { // one that was typed, or is of another ledger
+			v.Merchant = client.Merchant{}
 			return nil
 		}
-		if v.page.name == "health" && statusOf(err) == http.StatusServiceUnavailable { // the page says why
+		if v.Page.Name == "health" && StatusOf(err) == http.StatusServiceUnavailable { // the page says why
 			return nil
 		}
 		return err
 	}
-	v.turnTo(about)
+	v.TurnTo(about)
 	return nil
 }
 
-// turnTo makes the page be about a merchant.
-func (v *visit) turnTo(m types.Merchant) {
-	v.merchant, v.about = v.api.Merchant(m.ID), m
-	v.deciding, v.reasonLabels, v.tasks = nil, nil, nil // they were another merchant's
+// TurnTo makes the page be about a merchant.
+func (v *Visit) TurnTo(m types.Merchant) {
+	v.Merchant, v.About = v.API.Merchant(m.ID), m
+	v.Deciding, v.ReasonLabels, v.Tasks = nil, nil, nil // they were another merchant's
 	if zone, err := time.LoadLocation(m.Profile.Zone); err == nil {
-		v.zone = zone
+		v.Zone = zone
 	}
 }
 
 // about tells whether the page is about one merchant, by what it needs of the API.
-func (p *page) aboutMerchant() bool {
-	return !p.everywhere && slices.ContainsFunc(p.needs, func(op string) bool { return access.Of(op).Scope == access.Merchant })
+func (p *Page) aboutMerchant() bool {
+	return !p.everywhere && slices.ContainsFunc(p.Needs, func(op string) bool { return access.Of(op).Scope == access.Merchant })
 }
 
-// scope is what a search or queue covers: the person's merchant, or all if they are bound to none.
-func (v *visit) scope() client.Merchant {
-	if v.caller.Merchant == "" {
-		return v.api.AllMerchants()
+// Scope is what a search or queue covers: the person's merchant, or all if they are bound to none.
+func (v *Visit) Scope() client.Merchant {
+	if v.Caller.Merchant == "" {
+		return v.API.AllMerchants()
 	}
-	return v.merchant
+	return v.Merchant
 }
 
 // postedMerchant is the one that a form was made for; "" where none was sent.
-func (v *visit) postedMerchant() string {
+func (v *Visit) postedMerchant() string {
 	if v.Method != http.MethodPost {
 		return ""
 	}
 	return v.PostFormValue("merchant")
 }
 
-// goTo ends a form that was taken: the browser asks for an address of the console, which
+// GoTo ends a form that was taken: the browser asks for an address of the console, which
 // may be reloaded as often as anybody likes, and confirms that the form was saved.
-func (v *visit) goTo(to string) (any, error) {
+func (v *Visit) GoTo(to string) (any, error) {
 	v.noteSaved()
-	return v.goOn(to)
+	return v.GoOn(to)
 }
 
-// goOn is goTo without the confirmation, for a page that shows the result itself.
-func (v *visit) goOn(to string) (any, error) {
-	return redirect(to), nil
+// GoOn is GoTo without the confirmation, for a page that shows the result itself.
+func (v *Visit) GoOn(to string) (any, error) {
+	return Redirect(to), nil
 }
 
-// redirect is what a handler answers instead of a view.
-type redirect string
+// Redirect is what a handler answers instead of a view.
+type Redirect string
 
-// form is what every form of a page has, by the template "form": the key of what it
+// Form is what every form of a page has, by the template "form": the key of what it
 // asks for, drawn when it was shown, and its merchant. So a double click, a second tab
 // or the back button does nothing twice.
-type form struct {
+type Form struct {
 	Key      string
 	Merchant string
 	Name     string
@@ -192,23 +192,23 @@ type form struct {
 
 // Named is the form under a name that no other form on its page has. A named form gets its
 // values back when it is not accepted.
-func (f form) Named(name string) form {
+func (f Form) Named(name string) Form {
 	f.Name = name
 	return f
 }
 
-// newForm is the form of this answer. Several forms on a page may share it where only one
+// NewForm is the form of this answer. Several forms on a page may share it where only one
 // of them can be sent.
-func (v *visit) newForm() *form {
+func (v *Visit) NewForm() *Form {
 	if v.form == nil {
-		v.form = &form{Key: v.newKey(), Merchant: v.merchant.ID()}
+		v.form = &Form{Key: v.newKey(), Merchant: v.Merchant.ID()}
 	}
 	return v.form
 }
 
-// key gives a command the key of the form that was sent. A form that leads to several
+// Key gives a command the key of the form that was sent. A form that leads to several
 // commands names each.
-func (v *visit) key(part string) client.Option {
+func (v *Visit) Key(part string) client.Option {
 	key := v.PostFormValue("key")
 	if key != "" && part != "" {
 		key += "/" + part
@@ -216,24 +216,24 @@ func (v *visit) key(part string) client.Option {
 	return client.WithKey(key)
 }
 
-// moment is a time for the template "time".
-type moment struct {
+// Moment is a time for the template "time".
+type Moment struct {
 	ISO  string
 	Text string
 }
 
-// at is a time on the merchant's clock; nil is none.
-func (v *visit) at(t *time.Time) *moment {
+// At is a time on the merchant's clock; nil is none.
+func (v *Visit) At(t *time.Time) *Moment {
 	if t == nil || t.IsZero() {
 		return nil
 	}
-	local := t.In(v.zone)
-	return &moment{t.UTC().Format(time.RFC3339), local.Format("2006-01-02 15:04")}
+	local := t.In(v.Zone)
+	return &Moment{t.UTC().Format(time.RFC3339), local.Format("2006-01-02 15:04")}
 }
 
-// later is a time beside an earlier one: without the day where it is the same.
-func (v *visit) later(first, t *time.Time) *moment {
-	began, at := v.at(first), v.at(t)
+// Later is a time beside an earlier one: without the day where it is the same.
+func (v *Visit) Later(first, t *time.Time) *Moment {
+	began, at := v.At(first), v.At(t)
 	if began != nil && at != nil {
 		if day, clock, _ := strings.Cut(at.Text, " "); strings.HasPrefix(began.Text, day) {
 			at.Text = clock
@@ -242,10 +242,11 @@ func (v *visit) later(first, t *time.Time) *moment {
 	return at
 }
 
-// say is a text in the person's language.
-func (v *visit) say(name string, pairs ...any) string { return say(v.lang, name, pairs...) }
+// Say is a text in the person's language.
+func (v *Visit) Say(name string, pairs ...any) string { return Say(v.Lang, name, pairs...) }
 
-func say(lang explain.Lang, name string, pairs ...any) string {
+// Say is a message in a language.
+func Say(lang explain.Lang, name string, pairs ...any) string {
 	words := texts.In(string(lang))
 	if _, ok := words.Text(name); ok {
 		return words.Say(name, pairs...)
@@ -253,12 +254,13 @@ func say(lang explain.Lang, name string, pairs ...any) string {
 	return ownKindText(lang, name)
 }
 
-func hasText(name string) bool {
+// HasText reports whether there is a message of that name.
+func HasText(name string) bool {
 	_, ok := texts.In("en").Text(name)
 	return ok
 }
 
-// label is what people call a code.
-func (v *visit) label(kind explain.Kind, code string) string {
-	return explain.Label(v.lang, kind, code)
+// Label is what people call a code.
+func (v *Visit) Label(kind explain.Kind, code string) string {
+	return explain.Label(v.Lang, kind, code)
 }

@@ -9,9 +9,9 @@ import (
 func TestEnterSendsTheTopUpForm(t *testing.T) {
 	t.Parallel()
 	const ignoresEnter = `aria-hidden="true" formnovalidate`
-	platform := newSite(t).as(apitest.Platform)
-	topUp := platform.get(Root + "/wallet?merchant=m1&book=credit")
-	topUp.has(t, `value="credit"`)
-	topUp.lacks(t, ignoresEnter)
-	platform.get(Root+"/wallet?merchant=m1&book=yes").has(t, ignoresEnter)
+	platform := NewSite(t).BrowserAs(apitest.Platform)
+	topUp := platform.Get(Root + "/wallet?merchant=m1&book=credit")
+	topUp.Has(t, `value="credit"`)
+	topUp.Lacks(t, ignoresEnter)
+	platform.Get(Root+"/wallet?merchant=m1&book=yes").Has(t, ignoresEnter)
 }

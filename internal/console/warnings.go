@@ -22,32 +22,32 @@ type warnings struct {
 }
 
 // newWarnings is nil if there are none, or if the person may not replay the payout.
-func newWarnings(v *visit, p *types.Payout) *warnings {
-	if !v.can("replay-payout") {
+func newWarnings(v *Visit, p *types.Payout) *warnings {
+	if !v.Can("replay-payout") {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(v.Context(), v.c.warningsTimeout)
+	ctx, cancel := context.WithTimeout(v.Context(), v.Console.WarningsTimeout)
 	defer cancel()
 	w := &warnings{Payout: p.PayoutNo}
-	view, err := replayWithin(v, ctx, p.PayoutNo)
+	view, err := ReplayWithin(v, ctx, p.PayoutNo)
 	if err == nil {
-		usual := p.Payee != "" && p.PayeeOrigin == "" // see unusualOrigin
-		w.Facts = slices.DeleteFunc(view.Warnings, func(f narrative.Fact) bool { return usual && f.Name == v.say("replay.source") })
+		usual := p.Payee != "" && p.PayeeOrigin == "" // see UnusualOrigin
+		w.Facts = slices.DeleteFunc(view.Warnings, func(f narrative.Fact) bool { return usual && f.Name == v.Say("replay.source") })
 		if len(view.Disputes) == 0 { // a password that was reset once would otherwise mark every later payout
 			w.Facts = slices.DeleteFunc(w.Facts, func(f narrative.Fact) bool {
-				return f.Name == v.say("replay.access") || f.Value == v.say("replay.separation.granted")
+				return f.Name == v.Say("replay.access") || f.Value == v.Say("replay.separation.granted")
 			})
 		}
 		err = w.addOwnerLogin(v, p)
 	}
 	if err != nil {
-		v.c.o.Log.WarnContext(ctx, "console: cannot check a payout for warnings", "payout", p.PayoutNo, "error", err)
+		v.Console.Options.Log.WarnContext(ctx, "console: cannot check a payout for warnings", "payout", p.PayoutNo, "error", err)
 		w.Unchecked = true
 	}
 	if len(w.Facts) == 0 && !w.Unchecked {
 		return nil
 	}
-	if v.open(&orderChangesPage) {
+	if v.Open(&OrderChangesPage) {
 		w.Order = p.OrderNo
 	}
 	return w
@@ -55,16 +55,16 @@ func newWarnings(v *visit, p *types.Payout) *warnings {
 
 // addOwnerLogin tells an approver that the requesting agent's login is also the owner's. The log
 // shows that only once the owner has tried to approve.
-func (w *warnings) addOwnerLogin(v *visit, p *types.Payout) error {
+func (w *warnings) addOwnerLogin(v *Visit, p *types.Payout) error {
 	by := domain.ParseActor(p.RequestedBy)
-	if by.Role != domain.RoleAgent || p.Status != string(domain.AwaitingApproval) || !v.can("list-members") {
+	if by.Role != domain.RoleAgent || p.Status != string(domain.AwaitingApproval) || !v.Can("list-members") {
 		return nil
 	}
-	list, err := v.merchant.Members(v.Context())
+	list, err := v.Merchant.Members(v.Context())
 	for _, agent := range list.Members {
 		owns := func(m types.Member) bool { return m.Role == string(domain.RoleOwner) && m.User == agent.User }
 		if agent.Role == string(by.Role) && agent.Account == by.ID && agent.User != "" && slices.ContainsFunc(list.Members, owns) {
-			w.Facts = append(w.Facts, narrative.Fact{Name: v.say("replay.separation"), Value: v.say("warnings.owner_login", "agent", by.ID, "login", agent.User)})
+			w.Facts = append(w.Facts, narrative.Fact{Name: v.Say("replay.separation"), Value: v.Say("warnings.owner_login", "agent", by.ID, "login", agent.User)})
 		}
 	}
 	return err

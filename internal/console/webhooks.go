@@ -14,32 +14,32 @@ import (
 )
 
 // webhooksHandler lists a merchant's webhook endpoints and adds one.
-var webhooksHandler = handler{
-	of: &webhooksPage, actions: []string{"add"},
-	get: func(v *visit) (any, error) { return showWebhooks(v, nil) },
-	post: func(v *visit) (any, error) {
-		added, err := v.merchant.AddWebhook(v.Context(), webhookTyped(v))
+var webhooksHandler = Handler{
+	Of: &WebhooksPage, Actions: []string{"add"},
+	Get: func(v *Visit) (any, error) { return showWebhooks(v, nil) },
+	Post: func(v *Visit) (any, error) {
+		added, err := v.Merchant.AddWebhook(v.Context(), webhookTyped(v))
 		view, failed := showWebhooks(v, &added) // no redirect: only this response has the secret
 		return view, cmp.Or(webhookError(v, err), failed)
 	},
 }
 
 // webhookHandler is one endpoint with its recent deliveries.
-var webhookHandler = handler{
-	of: &webhookPage, actions: []string{"test", "resume", "replay", "change", "rotate", "remove"},
-	get: func(v *visit) (any, error) { return showWebhook(v, &webhookView{}) },
-	post: func(v *visit) (any, error) {
+var webhookHandler = Handler{
+	Of: &WebhookPage, Actions: []string{"test", "resume", "replay", "change", "rotate", "remove"},
+	Get: func(v *Visit) (any, error) { return showWebhook(v, &webhookView{}) },
+	Post: func(v *Visit) (any, error) {
 		result := &webhookView{}
 		to, err := actOnWebhook(v, v.PathValue("webhook"), result)
 		if err == nil && to != "" {
-			return v.goTo(to)
+			return v.GoTo(to)
 		}
 		view, failed := showWebhook(v, result)
 		return view, cmp.Or(webhookError(v, err), failed)
 	},
 }
 
-const webhooksPath = Root + "/webhooks"
+const WebhooksPath = Root + "/webhooks"
 
 // commonEvents are the event types that the form offers. The API accepts all others.
 var commonEvents = eventtypes.Of(
@@ -53,7 +53,7 @@ var commonEvents = eventtypes.Of(
 var webhookTones = map[string]string{"active": "good", "retrying": "wait", "gone": "bad", "stopped": "bad"}
 
 type webhooksView struct {
-	Form     *form
+	Form     *Form
 	Webhooks []webhookRow
 	Added    *types.Webhook
 	Events   []eventChoice
@@ -63,7 +63,7 @@ type webhooksView struct {
 type webhookRow struct {
 	types.Webhook
 	Href, Tone     string
-	Created, Retry *moment
+	Created, Retry *Moment
 }
 
 type eventChoice struct {
@@ -73,7 +73,7 @@ type eventChoice struct {
 
 type webhookView struct {
 	webhookRow
-	Form       *form
+	Form       *Form
 	Deliveries []deliveryRow
 	Replays    []deliveryRow // one for each event that can be the start of a replay
 	Events     []eventChoice
@@ -84,17 +84,17 @@ type webhookView struct {
 
 type deliveryRow struct {
 	types.WebhookDelivery
-	Time *moment
+	Time *Moment
 }
 
-func newWebhookRow(v *visit, w types.Webhook) webhookRow {
-	return webhookRow{Webhook: w, Href: webhooksPath + "/" + escape(w.ID), Tone: webhookTones[w.State], Created: v.at(&w.CreatedAt), Retry: v.at(w.RetryAt)}
+func newWebhookRow(v *Visit, w types.Webhook) webhookRow {
+	return webhookRow{Webhook: w, Href: WebhooksPath + "/" + Escape(w.ID), Tone: webhookTones[w.State], Created: v.At(&w.CreatedAt), Retry: v.At(w.RetryAt)}
 }
 
 // eventChoices also lists selected types that are not common, so that saving the form keeps them.
-func eventChoices(v *visit, selected []string) (choices []eventChoice) {
+func eventChoices(v *Visit, selected []string) (choices []eventChoice) {
 	for _, name := range commonEvents {
-		choices = append(choices, eventChoice{name, v.say("webhooks.event." + name), slices.Contains(selected, name)})
+		choices = append(choices, eventChoice{name, v.Say("webhooks.event." + name), slices.Contains(selected, name)})
 	}
 	for _, name := range selected {
 		if !slices.Contains(commonEvents, name) {
@@ -104,30 +104,30 @@ func eventChoices(v *visit, selected []string) (choices []eventChoice) {
 	return choices
 }
 
-func webhookTyped(v *visit) types.WebhookPut {
+func webhookTyped(v *Visit) types.WebhookPut {
 	return types.WebhookPut{Address: strings.TrimSpace(v.PostFormValue("address")), Types: v.PostForm["types"]}
 }
 
 // webhookError shows an address that the API rejects beside its field.
-func webhookError(v *visit, err error) error {
+func webhookError(v *Visit, err error) error {
 	p, ok := errors.AsType[*types.Problem](err)
 	switch {
 	case ok && p.Code == "WEBHOOK_EXISTS":
-		return v.wrongField("address", "webhooks.address.taken")
+		return v.WrongField("address", "webhooks.address.taken")
 	case ok && p.Code == "WEBHOOKS_FULL":
-		return v.wrong("webhooks.full")
+		return v.Wrong("webhooks.full")
 	case ok && v.PostForm.Has("address") && slices.ContainsFunc(p.Errors, func(m types.Mistake) bool { return strings.HasPrefix(m.Location, "body") }):
-		return v.wrongField("address", "webhooks.address.wrong")
+		return v.WrongField("address", "webhooks.address.wrong")
 	}
 	return err
 }
 
-func showWebhooks(v *visit, added *types.Webhook) (any, error) {
-	all, err := v.merchant.Webhooks(v.Context())
+func showWebhooks(v *Visit, added *types.Webhook) (any, error) {
+	all, err := v.Merchant.Webhooks(v.Context())
 	if err != nil {
 		return nil, err
 	}
-	view := &webhooksView{Form: v.newForm(), Events: eventChoices(v, nil), Manages: v.can("add-webhook")}
+	view := &webhooksView{Form: v.NewForm(), Events: eventChoices(v, nil), Manages: v.Can("add-webhook")}
 	if added != nil && added.Secret != "" {
 		view.Added = added
 	}
@@ -137,18 +137,18 @@ func showWebhooks(v *visit, added *types.Webhook) (any, error) {
 	return view, nil
 }
 
-func showWebhook(v *visit, view *webhookView) (any, error) {
-	w, err := v.merchant.Webhook(v.Context(), v.PathValue("webhook"))
+func showWebhook(v *Visit, view *webhookView) (any, error) {
+	w, err := v.Merchant.Webhook(v.Context(), v.PathValue("webhook"))
 	if err != nil {
 		return nil, err
 	}
-	recent, err := v.merchant.WebhookDeliveries(v.Context(), w.ID)
+	recent, err := v.Merchant.WebhookDeliveries(v.Context(), w.ID)
 	if err != nil {
 		return nil, err
 	}
-	view.webhookRow, view.Form, view.Events, view.Manages = newWebhookRow(v, w), v.newForm(), eventChoices(v, w.Types), v.can("change-webhook")
+	view.webhookRow, view.Form, view.Events, view.Manages = newWebhookRow(v, w), v.NewForm(), eventChoices(v, w.Types), v.Can("change-webhook")
 	for _, d := range recent.Deliveries {
-		row := deliveryRow{d, v.at(&d.At)}
+		row := deliveryRow{d, v.At(&d.At)}
 		view.Deliveries = append(view.Deliveries, row)
 		if d.Position > 0 && !slices.ContainsFunc(view.Replays, func(r deliveryRow) bool { return r.Event == d.Event }) {
 			view.Replays = append(view.Replays, row)
@@ -157,24 +157,24 @@ func showWebhook(v *visit, view *webhookView) (any, error) {
 	return view, nil
 }
 
-func changeWebhook(v *visit, id string) error {
-	e, err := v.edit()
+func changeWebhook(v *Visit, id string) error {
+	e, err := v.Edit()
 	if err != nil {
 		return err
 	}
-	put := webhookTyped(e.form)
-	meansAll := len(put.Types) == 0 || len(e.current["types"]) == 0 // so ticks cannot be merged one by one
-	if meansAll && e.overtaken("types") {
-		return errStaleForm()
+	put := webhookTyped(e.Form)
+	meansAll := len(put.Types) == 0 || len(e.Current["types"]) == 0 // so ticks cannot be merged one by one
+	if meansAll && e.Overtaken("types") {
+		return ErrStaleForm()
 	}
-	_, err = v.merchant.ChangeWebhook(v.Context(), id, put)
+	_, err = v.Merchant.ChangeWebhook(v.Context(), id, put)
 	return err
 }
 
 // actOnWebhook returns the address to go on to, or "" if it has put a result into the view.
-func actOnWebhook(v *visit, id string, result *webhookView) (to string, err error) {
-	m, ctx := v.merchant, v.Context()
-	switch v.action() {
+func actOnWebhook(v *Visit, id string, result *webhookView) (to string, err error) {
+	m, ctx := v.Merchant, v.Context()
+	switch v.Action() {
 	case "test":
 		delivery, err := m.TestWebhook(ctx, id)
 		if err == nil {
@@ -188,28 +188,28 @@ func actOnWebhook(v *visit, id string, result *webhookView) (to string, err erro
 		return v.URL.Path, changeWebhook(v, id)
 	}
 	w, err := m.Webhook(ctx, id)
-	if client.IsNotFound(err) && v.action() == "remove" { // a repetition
-		return webhooksPath, nil
+	if client.IsNotFound(err) && v.Action() == "remove" { // a repetition
+		return WebhooksPath, nil
 	}
 	if err != nil {
 		return "", err
 	}
-	c := confirmation{Action: "webhook." + v.action(), Facts: []keyValue{{v.say("webhooks.address"), w.Address}}, Danger: v.action() != "replay"}
-	if err := v.confirm(c); err != nil {
+	c := Confirmation{Action: "webhook." + v.Action(), Facts: []KeyValue{{Key: v.Say("webhooks.address"), Value: w.Address}}, Danger: v.Action() != "replay"}
+	if err := v.Confirm(c); err != nil {
 		return "", err
 	}
-	switch v.action() {
+	switch v.Action() {
 	case "rotate":
-		w, err = m.RenewWebhook(ctx, id, v.key(""))
+		w, err = m.RenewWebhook(ctx, id, v.Key(""))
 		result.NewSecret = w.Secret
 		return "", err
 	case "remove":
-		return webhooksPath, m.RemoveWebhook(ctx, id)
+		return WebhooksPath, m.RemoveWebhook(ctx, id)
 	}
 	number, event, _ := strings.Cut(v.PostFormValue("from"), " ")
 	position, err := strconv.ParseInt(number, 10, 64)
 	if err != nil {
-		return "", v.wrong("problem.action")
+		return "", v.Wrong("problem.action")
 	}
 	_, err = m.ReplayWebhook(ctx, id, types.WebhookReplay{Position: &position, Event: event})
 	return v.URL.Path, err

@@ -23,34 +23,34 @@ import (
 	"github.com/amends-ledger/amends/ledger"
 )
 
-// site is a console on a whole service, at an address of its own, or several behind a round-robin proxy.
-type site struct {
+// Site is a console on a whole service, at an address of its own, or several behind a round-robin proxy.
+type Site struct {
 	*apitest.World
 	*httptest.Server
-	t        testing.TB
-	consoles []*Console       // one for each server
-	options  api.Options      // of the last
+	T        testing.TB
+	Consoles []*Console       // one for each server
+	Options  api.Options      // of the last
 	ledgers  []*ledger.Ledger // one for each server
 }
 
-// newSite has merchant m1 with all that it needs to pay.
-func newSite(t testing.TB) *site {
+// NewSite has merchant m1 with all that it needs to pay.
+func NewSite(t testing.TB) *Site {
 	t.Helper()
-	s := newSiteWith(t, nil, nil)
+	s := NewSiteWith(t, nil, nil)
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	return s
 }
 
-// newSiteWith has no merchant yet, and changed options.
-func newSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *site {
+// NewSiteWith has no merchant yet, and changed options.
+func NewSiteWith(t testing.TB, of func(*api.Options), change func(*Options)) *Site {
 	t.Helper()
-	return newSiteOn(t, clocktest.Clock{}, of, change)
+	return NewSiteOn(t, clocktest.Clock{}, of, change)
 }
 
-// newSiteOn gives the ledger a clock of its own.
-func newSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change func(*Options)) *site {
+// NewSiteOn gives the ledger a clock of its own.
+func NewSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change func(*Options)) *Site {
 	t.Helper()
 	nodes, db := 1, (*pgsql.Shared)(nil)
 	if roundrobin.Enabled() {
@@ -69,14 +69,14 @@ func newSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change fun
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &site{World: w, t: t, options: options, ledgers: ledgers}
+	s := &Site{World: w, T: t, Options: options, ledgers: ledgers}
 	var handlers []http.Handler
 	for _, server := range w.Servers {
-		c := newConsole(t, server, change)
+		c := NewConsole(t, server, change)
 		if db != nil {
-			c.o.Steps = db.Scratch(StepStoreRoom)
+			c.Options.Steps = db.Scratch(StepStoreRoom)
 		}
-		s.consoles, handlers = append(s.consoles, c), append(handlers, c.Before(server))
+		s.Consoles, handlers = append(s.Consoles, c), append(handlers, c.Before(server))
 	}
 	s.Server = roundrobin.Serve(t, handlers...)
 	// A finished parallel test still holds its cleanups. OnceFunc lets the servers be collected.
@@ -90,98 +90,101 @@ func newSiteOn(t testing.TB, wall clock.Clock, of func(*api.Options), change fun
 	return s
 }
 
-func newConsole(t testing.TB, server *api.Server, change func(*Options)) *Console {
+// NewConsole makes a console with the demo's logins for an API.
+func NewConsole(t testing.TB, server *api.Server, change func(*Options)) *Console {
 	t.Helper()
 	o := Options{API: server, Clock: clocktest.Clock{}, Log: slog.New(slog.NewTextHandler(t.Output(), nil)), Demo: &Demo{Inbox: "/demo/inbox"}}
 	for _, as := range []client.Token{apitest.Agent, apitest.Owner, apitest.Platform, apitest.Auditor} {
 		role, _, _ := strings.Cut(string(as), ":")
-		o.Demo.Logins = append(o.Demo.Logins, DemoLogin{role, role, func(context.Context) (string, error) { return string(as), nil }})
+		o.Demo.Logins = append(o.Demo.Logins, DemoLogin{Name: role, Role: role, Token: func(context.Context) (string, error) { return string(as), nil }})
 	}
 	if change != nil {
 		change(&o)
 	}
-	c, err := newShell(o, sharedTemplates, testedScreens)
+	c, err := Assemble(o, SharedTemplates, testedScreens)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.exportSoon, c.warningsTimeout, c.viewWait = poll.Timeout, poll.Timeout, poll.Timeout
+	c.ExportSoon, c.WarningsTimeout, c.ViewWait = poll.Timeout, poll.Timeout, poll.Timeout
 	watchWrites(t, c)
 	return c
 }
 
-// transport replaces http.DefaultTransport, whose connections any test closes with its httptest.Server.
-var transport = &http.Transport{}
+// Transport replaces http.DefaultTransport, whose connections any test closes with its httptest.Server.
+var Transport = &http.Transport{}
 
-// browser is somebody's browser without a script: it keeps cookies and follows redirects.
-type browser struct {
+// Browser is somebody's browser without a script: it keeps cookies and follows redirects.
+type Browser struct {
 	*http.Client
-	s    *site
-	lang string
+	S    *Site
+	Lang string
 }
 
-func (s *site) browser() *browser {
+// Browser is not logged in.
+func (s *Site) Browser() *Browser {
 	jar, err := cookiejar.New(nil)
 	if err != nil {
-		s.t.Fatal(err)
+		s.T.Fatal(err)
 	}
-	return &browser{&http.Client{Jar: jar, Transport: transport}, s, "en"}
+	return &Browser{&http.Client{Jar: jar, Transport: Transport}, s, "en"}
 }
 
-// as is a browser of somebody who is logged in.
-func (s *site) as(token client.Token) *browser {
-	s.t.Helper()
-	b := s.browser()
-	if got := b.post("/console/login", "token", string(token), "to", "/console/account"); got.status != http.StatusOK || got.at != "/console/account" {
-		s.t.Fatalf("log in as %s: %d at %s", token, got.status, got.at)
+// BrowserAs is a browser of somebody who is logged in.
+func (s *Site) BrowserAs(token client.Token) *Browser {
+	s.T.Helper()
+	b := s.Browser()
+	if got := b.Post("/console/login", "token", string(token), "to", "/console/account"); got.Status != http.StatusOK || got.At != "/console/account" {
+		s.T.Fatalf("log in as %s: %d at %s", token, got.Status, got.At)
 	}
 	return b
 }
 
 // screenshot is what a browser shows after a request.
-type shown struct {
-	status int
-	at     string // address, after redirects
-	html   string
-	header http.Header
-	step   string // which the address had besides
-	method string // of the last request
+type Shown struct {
+	Status int
+	At     string // address, after redirects
+	HTML   string
+	Header http.Header
+	Step   string // which the address had besides
+	Method string // of the last request
 }
 
-func (b *browser) do(r *http.Request) shown {
-	b.s.t.Helper()
-	r.Header.Set("Accept-Language", b.lang)
+func (b *Browser) do(r *http.Request) Shown {
+	b.S.T.Helper()
+	r.Header.Set("Accept-Language", b.Lang)
 	res, err := b.Do(r)
 	if err != nil {
-		b.s.t.Fatal(err)
+		b.S.T.Fatal(err)
 	}
 	defer res.Body.Close()
 	body, err := io.ReadAll(res.Body)
 	if err != nil {
-		b.s.t.Fatal(err)
+		b.S.T.Fatal(err)
 	}
-	page, step := withoutStep(res.Request)
-	return shown{res.StatusCode, page.URL.RequestURI(), string(body), res.Header, step, res.Request.Method}
+	page, step := WithoutStep(res.Request)
+	return Shown{res.StatusCode, page.URL.RequestURI(), string(body), res.Header, step, res.Request.Method}
 }
 
-func (b *browser) get(path string) shown {
-	b.s.t.Helper()
-	r, err := http.NewRequestWithContext(b.s.t.Context(), http.MethodGet, b.s.URL+path, nil)
+// Get loads a page.
+func (b *Browser) Get(path string) Shown {
+	b.S.T.Helper()
+	r, err := http.NewRequestWithContext(b.S.T.Context(), http.MethodGet, b.S.URL+path, nil)
 	if err != nil {
-		b.s.t.Fatal(err)
+		b.S.T.Fatal(err)
 	}
 	return b.do(r)
 }
 
-// post sends a form of names and values.
-func (b *browser) post(path string, pairs ...string) shown {
-	b.s.t.Helper()
+// Post sends a form of names and values.
+func (b *Browser) Post(path string, pairs ...string) Shown {
+	b.S.T.Helper()
 	form := url.Values{}
 	for i := 0; i < len(pairs); i += 2 {
 		form.Add(pairs[i], pairs[i+1])
 	}
-	r, err := http.NewRequestWithContext(b.s.t.Context(), http.MethodPost, b.s.URL+path, strings.NewReader(form.Encode()))
+	r, err := http.NewRequestWithContext(b.S.T.Context(), http.MethodPost, b.S.URL+path, strings.NewReader(form.Encode()))
 	if err != nil {
-		b.s.t.Fatal(err)
+		b.S.T.Fatal(err)
 	}
 	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	r.Header.Set("Sec-Fetch-Site", "same-origin")
