@@ -95,7 +95,7 @@ test-race:
 # Without the browser tests: the full suite already takes a browser through three nodes.
 ## test-nodes: run the quick API and console tests on three servers behind a proxy
 test-nodes:
-	GOGC=400 AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -short -parallel 4 ./internal/api ./internal/console
+	GOGC=400 AMENDS_TEST_ROUND_ROBIN=1 $(GO) test $(TESTFLAGS) -short -parallel 4 ./internal/api ./internal/console/...
 
 ## test-s3: test the continuous backup on SeaweedFS; needs weed in PATH, or WEED=file
 test-s3:
@@ -185,7 +185,7 @@ swarm:
 ## torture: run every test at its full size, for hours; AMENDS_TORTURE=0.1 runs a tenth
 torture:
 	AMENDS_TORTURE=$(or $(AMENDS_TORTURE),1) $(GO) test -tags long -count=1 -timeout 3h ./...
-	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test -count=1 -timeout 3h -parallel 4 ./internal/api ./internal/console
+	AMENDS_TEST_ROUND_ROBIN=1 $(GO) test -count=1 -timeout 3h -parallel 4 ./internal/api ./internal/console/...
 
 ## planted: insert known bugs, one at a time, and check that a test finds each
 planted:

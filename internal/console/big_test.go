@@ -16,8 +16,11 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/internal/dev/test/testpolicy"
 )
 
@@ -35,13 +38,13 @@ func TestBig(t *testing.T) {
 	}
 	t.Parallel()
 	pages, calls := bigShop(t)
-	if all := pages["all that has changed"]().HTML; !strings.Contains(all, Fragment("past.more")) || !strings.Contains(all, `<th scope="row" class="whole">`+Heading("column.available")+"</th>") {
+	if all := pages["all that has changed"]().HTML; !strings.Contains(all, consoletest.Fragment("past.more")) || !strings.Contains(all, `<th scope="row" class="whole">`+consoletest.Heading("column.available")+"</th>") {
 		t.Errorf("the changes begin with what is no use, or end without a word: %s", all)
 	}
 	for name, ask := range pages {
 		ask() // the first visit may fill caches
 		calls.Store(0)
-		if got := ask(); got.Status != http.StatusOK || len(got.HTML) > MaxPage || calls.Load() > mostCalls {
+		if got := ask(); got.Status != http.StatusOK || len(got.HTML) > consoletest.MaxPage || calls.Load() > mostCalls {
 			t.Errorf("%s: %d with %d bytes and %d calls: %.2000s", name, got.Status, len(got.HTML), calls.Load(), got.HTML)
 		}
 	}
@@ -63,7 +66,7 @@ func BenchmarkBig(b *testing.B) {
 }
 
 // bigShop returns the pages of a shop with many payouts, and a counter of calls to the API.
-func bigShop(t testing.TB) (map[string]func() Shown, *atomic.Int64) {
+func bigShop(t testing.TB) (map[string]func() consoletest.Shown, *atomic.Int64) {
 	payouts, full := fewPayouts, os.Getenv("AMENDS_TEST_PAYOUTS")
 	if full != "" {
 		var err error
@@ -72,7 +75,7 @@ func bigShop(t testing.TB) (map[string]func() Shown, *atomic.Int64) {
 		}
 	}
 	var calls atomic.Int64
-	s := NewSiteWith(t, nil, func(o *Options) {
+	s := consoletest.NewSiteWith(t, nil, func(o *shell.Options) {
 		api := o.API
 		o.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			calls.Add(1)
@@ -91,11 +94,15 @@ func bigShop(t testing.TB) (map[string]func() Shown, *atomic.Int64) {
 		}
 		return b.String()
 	}
-	judge := func(b *Browser, text string) func() Shown {
-		return func() Shown { return b.Post("/console/several", "do", "judge", "merchant", "m1", "table", text) }
+	judge := func(b *consoletest.Browser, text string) func() consoletest.Shown {
+		return func() consoletest.Shown {
+			return b.Post("/console/several", "do", "judge", "merchant", "m1", "table", text)
+		}
 	}
-	get := func(b *Browser, path string) func() Shown { return func() Shown { return b.Get(path) } }
-	pages := map[string]func() Shown{
+	get := func(b *consoletest.Browser, path string) func() consoletest.Shown {
+		return func() consoletest.Shown { return b.Get(path) }
+	}
+	pages := map[string]func() consoletest.Shown{
 		"a table that is right": judge(boss, rows(func(i int) string { return fmt.Sprintf("new-%d,1.00,shipping", i) })),
 		"a table that is wrong": judge(boss, rows(func(i int) string { return fmt.Sprintf("new-%d,900000.00,shipping", i) })),
 		"a batch":               get(boss, "/console/several/batch-0?rows=1000"),
@@ -114,10 +121,10 @@ func bigShop(t testing.TB) (map[string]func() Shown, *atomic.Int64) {
 		"the last agents":       get(boss, "/console/team?cursor=agent-099"),
 		"an agent":              get(boss, "/console/team/amy"),
 	}
-	for _, p := range AllPages() {
+	for _, p := range consoletest.AllPages() {
 		if !strings.Contains(p.Path, "{") {
-			for role, b := range map[string]*Browser{"owner": boss, "agent": amy, "platform": market} {
-				if SeenBy(role, &p) {
+			for role, b := range map[string]*consoletest.Browser{"owner": boss, "agent": amy, "platform": market} {
+				if consoletest.SeenBy(role, &p) {
 					pages[p.Path+" of "+role] = get(b, "/console"+p.Path)
 				}
 			}
@@ -128,7 +135,7 @@ func bigShop(t testing.TB) (map[string]func() Shown, *atomic.Int64) {
 
 // fill makes a shop with so many payouts that are paid, and more agents and more that
 // waits than one page has. It returns a payout.
-func fill(s *Site, payouts int) string {
+func fill(s *consoletest.Site, payouts int) string {
 	s.T.Helper()
 	must := func(err error) {
 		s.T.Helper()
@@ -161,14 +168,14 @@ func fill(s *Site, payouts int) string {
 	must(err)
 	must(s.Orders(ctx, "o1"))
 	daily := apitest.CNY("1000.00")
-	for i := range 2*agentsShown + 10 {
+	for i := range 110 { // three pages of Team
 		id := fmt.Sprintf("agent-%03d", i)
 		if i == 0 {
 			id = "amy"
 		}
 		_, err = boss.AddAgent(ctx, types.Operator{ID: id, Phone: fmt.Sprintf("+86139%08d", i)})
 		must(err)
-		_, err = boss.GrantPermissions(ctx, id, allPermissions)
+		_, err = boss.GrantPermissions(ctx, id, []string{domain.PermissionView, domain.PermissionInitiate, domain.PermissionExport})
 		must(err)
 		_, err = boss.SetQuota(ctx, id, types.QuotaPut{DailyAmount: &daily, DailyCount: 30})
 		must(err)

@@ -22,6 +22,10 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/api"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/display"
+	"github.com/amends-ledger/amends/internal/console/htmlform"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
@@ -79,7 +83,7 @@ func TestFormsSaveOnlyWhatWasEdited(t *testing.T) {
 
 	s, places := newEditedSite(t)
 	for _, row := range staleEdits {
-		address := WithMerchant(Root+places.Replace(row.address), "m1")
+		address := shell.WithMerchant(shell.Root+places.Replace(row.address), "m1")
 		stale := editForm(s, address, row.action)
 		shown, first, second := visible(stale), queryOf(t, row.first), queryOf(t, places.Replace(row.second))
 		if row.action == "publish" {
@@ -88,7 +92,7 @@ func TestFormsSaveOnlyWhatWasEdited(t *testing.T) {
 		saveForm(s, editForm(s, address, row.action), row.action, first)
 		want := visible(editForm(s, address, row.action))
 		for name := range first {
-			if SameValues(want[name], shown[name]) {
+			if htmlform.SameValues(want[name], shown[name]) {
 				t.Fatalf("%s %s: the first tab has not changed %s", row.address, row.action, name)
 			}
 		}
@@ -111,7 +115,7 @@ func rewriteDocument(shown url.Values) url.Values {
 func TestOvertakenEditsAreRefused(t *testing.T) {
 	t.Parallel()
 	s, places := newEditedSite(t)
-	document := visible(editForm(s, StandardPolicy, "publish")).Get("document")
+	document := visible(editForm(s, consoletest.StandardPolicy, "publish")).Get("document")
 	for _, row := range []struct {
 		address, action string
 		first, second   url.Values
@@ -120,11 +124,11 @@ func TestOvertakenEditsAreRefused(t *testing.T) {
 		{"/platform/connections/wecom", "save", queryOf(t, "merchants=m1"), queryOf(t, "merchants=m2")},
 		{"/webhooks/HOOK", "change", queryOf(t, "types=PayoutPaid"), queryOf(t, "types=PayoutFailed")}, // none would be left, which means all
 	} {
-		address := WithMerchant(Root+places.Replace(row.address), "m1")
+		address := shell.WithMerchant(shell.Root+places.Replace(row.address), "m1")
 		stale := editForm(s, address, row.action)
 		saveForm(s, editForm(s, address, row.action), row.action, row.first)
 		want := visible(editForm(s, address, row.action))
-		sendForm(s, stale, row.action, row.second).Has(t, English("problem.stale"))
+		sendForm(s, stale, row.action, row.second).Has(t, consoletest.English("problem.stale"))
 		if diff := cmp.Diff(want, visible(editForm(s, address, row.action))); diff != "" {
 			t.Errorf("%s after the stale tab (-want +got):\n%s", row.address, diff)
 		}
@@ -135,13 +139,13 @@ func TestOvertakenEditsAreRefused(t *testing.T) {
 func TestStaleFormTakesNoSuggestion(t *testing.T) {
 	t.Parallel()
 	s, _ := newEditedSite(t)
-	saveForm(s, editForm(s, StandardPolicy, "payee"), "payee", queryOf(t, "payee_source=typed"))
-	const team = Root + "/team?merchant=m1"
+	saveForm(s, editForm(s, consoletest.StandardPolicy, "payee"), "payee", queryOf(t, "payee_source=typed"))
+	const team = shell.Root + "/team?merchant=m1"
 	exemption, cover := editForm(s, team, "exempt"), editForm(s, team, "cover")
 	saveForm(s, editForm(s, team, "exempt"), "exempt", queryOf(t, "upto=0"))
 	saveForm(s, editForm(s, team, "cover"), "cover", queryOf(t, "cover_total=0"))
 	saveForm(s, exemption, "exempt", queryOf(t, "typed_accounts=yes"))
-	if now, err := s.Owner().SMSExemption(t.Context()); err != nil || !IsZero(now.Max) {
+	if now, err := s.Owner().SMSExemption(t.Context()); err != nil || !display.IsZero(now.Max) {
 		t.Errorf("a tick has lifted the stop: %+v, %v", now, err)
 	}
 	saveForm(s, exemption, "exempt", queryOf(t, "upto=5"))
@@ -154,40 +158,10 @@ func TestStaleFormTakesNoSuggestion(t *testing.T) {
 	}
 }
 
-// The page was opened before the agent's first quota, and looks like one after its deletion.
-func TestStalePageRestoresNoQuotaUnasked(t *testing.T) {
-	t.Parallel()
-	s, ctx := &FormSite{Site: NewSite(t)}, t.Context()
-	s.Must(s.Owner().AddAgent(ctx, types.Operator{ID: "ned", Phone: "+8613700137000"}))
-	s.Must(s.Owner().GrantPermissions(ctx, "ned", allPermissions))
-	const address = Root + "/team/ned"
-	boss := s.UpToDate(apitest.Owner)
-	state := func(want, badge string) {
-		t.Helper()
-		if q, err := s.Owner().Agents(ctx); err != nil || q.Agents[1].Quota != want {
-			t.Fatalf("want the quota %s: %+v, %v", want, q, err)
-		}
-		boss.Get(address).Has(t, ">"+English(badge)+"<")
-		boss.Get(Root+"/team").Has(t, ">"+English(badge)+"<")
-	}
-	stale := boss.Get(address)
-	boss.PressOn(boss.Get(address), "quota")
-	state("enabled", "team.pays")
-	boss.PressOn(boss.Get(address), "disable")
-	state("disabled", "team.idle.disabled")
-	s.Must(s.Owner().RemoveQuota(ctx, "ned"))
-	asked := boss.PressOn(stale, "quota")
-	state("none", "team.idle.quota")
-	for range 2 { // a double click
-		boss.Confirmed(asked).HasStatus(t, http.StatusOK)
-	}
-	state("enabled", "team.pays")
-}
-
 // newEditedSite has something stored for each editing form. Its replacer fills in HOOK and ENDPOINT.
-func newEditedSite(t *testing.T) (*ClearingSite, *strings.Replacer) {
+func newEditedSite(t *testing.T) (*consoletest.ClearingSite, *strings.Replacer) {
 	channel := &storedChannel{} // of all nodes
-	s, ctx := NewClearingSite(t, func(o *api.Options) { o.Upkeep.Connections = channel }), t.Context()
+	s, ctx := consoletest.NewClearingSite(t, func(o *api.Options) { o.Upkeep.Connections = channel }), t.Context()
 	endpoint := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	t.Cleanup(endpoint.Close)
 	hook, err := s.Owner().AddWebhook(ctx, types.WebhookPut{Address: endpoint.URL, Types: []string{"PayoutPaid", "PayoutFailed"}})
@@ -229,9 +203,9 @@ func queryOf(t *testing.T, query string) url.Values {
 	return values
 }
 
-func editForm(s *ClearingSite, address, action string) *HtmlForm {
+func editForm(s *consoletest.ClearingSite, address, action string) *consoletest.HtmlForm {
 	s.T.Helper()
-	page := ReadDocument(s.T, s.Wang.Get(address))
+	page := consoletest.ReadDocument(s.T, s.Wang.Get(address))
 	for _, f := range page.Forms {
 		if slices.Contains(f.Actions(), action) {
 			return f
@@ -242,12 +216,12 @@ func editForm(s *ClearingSite, address, action string) *HtmlForm {
 }
 
 // sendForm submits a form with changes, and confirms if it is asked to.
-func sendForm(s *ClearingSite, f *HtmlForm, action string, changes url.Values) Shown {
+func sendForm(s *consoletest.ClearingSite, f *consoletest.HtmlForm, action string, changes url.Values) consoletest.Shown {
 	s.T.Helper()
-	values := With(f.Values(func(*html.Node) bool { return true }), "do", action, "password", TestPassword, "key", client.NewKey())
+	values := consoletest.With(f.Values(func(*html.Node) bool { return true }), "do", action, "password", consoletest.TestPassword, "key", client.NewKey())
 	maps.Copy(values, changes)
 	for _, n := range f.Fields {
-		if name := Attribute(n, "name"); IsTick(n) && values.Get(name) == "" {
+		if name := htmlform.Attribute(n, "name"); consoletest.IsTick(n) && values.Get(name) == "" {
 			values.Del(name)
 		}
 	}
@@ -258,10 +232,10 @@ func sendForm(s *ClearingSite, f *HtmlForm, action string, changes url.Values) S
 	return page.Shown
 }
 
-func saveForm(s *ClearingSite, f *HtmlForm, action string, changes url.Values) {
+func saveForm(s *consoletest.ClearingSite, f *consoletest.HtmlForm, action string, changes url.Values) {
 	s.T.Helper()
 	if page := sendForm(s, f, action, changes); page.Status != http.StatusOK {
-		s.T.Fatalf("%s with %v: status %d: %s", action, changes, page.Status, TextOf(ReadDocument(s.T, page).Find("id", "main")))
+		s.T.Fatalf("%s with %v: status %d: %s", action, changes, page.Status, consoletest.TextOf(consoletest.ReadDocument(s.T, page).Find("id", "main")))
 	}
 }
 
@@ -276,7 +250,7 @@ var (
 // formsWithValues reads the templates. It returns the forms that have "edit-form", and the others in which
 // a visible control can have a value.
 func formsWithValues(t *testing.T) (editing, filled []string) {
-	all := AllTemplates(t)
+	all := consoletest.AllTemplates(t)
 	names, err := fs.Glob(all, "templates/*.html")
 	if err != nil {
 		t.Fatal(err)
@@ -305,7 +279,7 @@ func formsWithValues(t *testing.T) (editing, filled []string) {
 				if buttons := buttonValue.FindAllStringSubmatch(form, -1); buttons != nil {
 					name += " " + buttons[len(buttons)-1][1]
 				}
-				if strings.Contains(form, OriginalMark) {
+				if strings.Contains(form, htmlform.OriginalMark) {
 					editing = append(editing, name)
 				} else if filledInside.MatchString(tickValue.ReplaceAllString(hiddenInput.ReplaceAllString(form, ""), "$1")) {
 					filled = append(filled, name)

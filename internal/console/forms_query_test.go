@@ -1,11 +1,7 @@
 package console
 
 import (
-	"bytes"
-	"io"
-	"net/http"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,23 +10,9 @@ import (
 
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/htmlform"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
-
-// changedNow is the time at which a corrected order is saved, which differs between two submissions.
-var changedNow = regexp.MustCompile(`"changed_at":"[^"]+"`)
-
-// commandOf describes a request to the API, and leaves its body readable.
-func commandOf(r *http.Request) string {
-	var body []byte
-	if r.Body != nil {
-		body, _ = io.ReadAll(r.Body) // it comes from memory
-		r.Body = io.NopCloser(bytes.NewReader(body))
-	}
-	if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") { // its boundary is random
-		body = nil
-	}
-	return r.Method + " " + r.URL.RequestURI() + " " + changedNow.ReplaceAllString(string(body), `"changed_at":"now"`)
-}
 
 // unlistedFields are read from an address, but a form has them only if its link did.
 var unlistedFields = url.Values{
@@ -41,20 +23,20 @@ var unlistedFields = url.Values{
 // checkQuery submits a form to addresses whose query names each of its fields, once filled in and once
 // with everything optional left empty. The command must be the one that a bare address gives.
 func (c formCheck) checkQuery(name string, filled url.Values) {
-	query, emptied := With(unlistedFields), With(filled)
+	query, emptied := consoletest.With(unlistedFields), consoletest.With(filled)
 	for _, n := range c.form.Fields {
-		field := Attribute(n, "name")
+		field := htmlform.Attribute(n, "name")
 		switch {
 		case field == "merchant" && filled.Get(field) == "": // the form is about no merchant, or it would name one
-		case Attribute(n, "inputmode") != "":
+		case htmlform.Attribute(n, "inputmode") != "":
 			query.Set(field, "3")
-		case Attribute(n, "type") == "radio" && Attribute(n, "value") == filled.Get(field):
-		case IsTick(n):
-			query.Set(field, Attribute(n, "value"))
+		case htmlform.Attribute(n, "type") == "radio" && htmlform.Attribute(n, "value") == filled.Get(field):
+		case consoletest.IsTick(n):
+			query.Set(field, htmlform.Attribute(n, "value"))
 		default:
 			query.Set(field, "other")
 		}
-		if !IsHidden(n) && !HasAttribute(n, "required") {
+		if !consoletest.IsHidden(n) && !consoletest.HasAttribute(n, "required") {
 			emptied.Del(field)
 		}
 	}
@@ -75,7 +57,7 @@ func (c formCheck) commandAt(address string, values url.Values) string {
 	f.To = address
 	result, acted := c.send(&f, values)
 	if confirmation := result.Confirmation(); confirmation != nil && !acted {
-		_, acted = c.send(confirmation, Pressing(confirmation.Filled(), confirmation.Buttons[0]))
+		_, acted = c.send(confirmation, consoletest.Pressing(confirmation.Filled(), confirmation.Buttons[0]))
 	}
 	if !acted {
 		return ""
@@ -86,15 +68,15 @@ func (c formCheck) commandAt(address string, values url.Values) string {
 // TestForms checks every form like this, but is too heavy for CI.
 func TestPayRequestsWhatWasTypedOverItsLink(t *testing.T) {
 	t.Parallel()
-	s := NewFormSite(t, LedgerState{SetUp: func(s *FormSite) { s.Must(nil, s.Shop(t.Context())) }})
+	s := consoletest.NewFormSite(t, consoletest.LedgerState{SetUp: func(s *consoletest.FormSite) { s.Must(nil, s.Shop(t.Context())) }})
 	s.Refusal.Store(nil)
 	b := s.Session(apitest.Agent)
-	page := ReadDocument(t, b.Get("/console/pay?order=o1&amount=30&reason=shipping&internal_note=from+the+link"))
-	f := page.Forms[slices.IndexFunc(page.Forms, func(f *HtmlForm) bool { return slices.Contains(f.Actions(), "ask") })]
+	page := consoletest.ReadDocument(t, b.Get("/console/pay?order=o1&amount=30&reason=shipping&internal_note=from+the+link"))
+	f := page.Forms[slices.IndexFunc(page.Forms, func(f *consoletest.HtmlForm) bool { return slices.Contains(f.Actions(), "ask") })]
 	if got := visible(f).Get("amount"); got != "30" {
 		t.Fatalf("the link fills in the amount %q, want 30", got)
 	}
-	b.Submit(f, With(f.Values(IsHidden), "amount", "8", "reason", "quality", "internal_note", "", "do", "ask"))
+	b.Submit(f, consoletest.With(f.Values(consoletest.IsHidden), "amount", "8", "reason", "quality", "internal_note", "", "do", "ask"))
 	found, err := s.Owner().PayoutsPage(t.Context(), client.PayoutFilter{OrderNo: "o1"}, client.Page{})
 	if err != nil || len(found.Payouts) != 1 {
 		t.Fatalf("payouts %+v, %v; want one", found.Payouts, err)

@@ -17,6 +17,10 @@ import (
 
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/htmlform"
+	"github.com/amends-ledger/amends/internal/console/parts"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
 // The exceptions to the rules that TestForms checks. A button is named by its route and
@@ -94,10 +98,10 @@ func TestForms(t *testing.T) {
 	}
 	t.Parallel()
 	reached, confirmed := map[string]bool{}, map[string]trail{}
-	var console *Console
+	var console *shell.Console
 	for _, state := range ledgerStates {
 		t.Run(state.Name, func(t *testing.T) {
-			s := NewFormSite(t, state)
+			s := consoletest.NewFormSite(t, state)
 			console = s.Consoles[0]
 			for _, as := range append([]client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor, ""}, s.Sessions...) {
 				c := &crawler{t: t, s: s, state: state, as: as, reached: reached, confirmed: confirmed, checked: map[string]bool{}}
@@ -114,11 +118,11 @@ func TestForms(t *testing.T) {
 		}
 		t.Run("twice "+button, way.confirmTwice)
 	}
-	_, want := MarkedTemplates(t)
+	_, want := consoletest.MarkedTemplates(t)
 	for _, route := range console.Posts {
 		want = append(want, route)
 	}
-	for _, p := range AllPages() {
+	for _, p := range consoletest.AllPages() {
 		for _, action := range p.Actions {
 			want = append(want, p.Path+" "+action)
 		}
@@ -134,8 +138,8 @@ func TestForms(t *testing.T) {
 // command, so the state stays as it is.
 type crawler struct {
 	t     *testing.T
-	s     *FormSite
-	state LedgerState
+	s     *consoletest.FormSite
+	state consoletest.LedgerState
 	as    client.Token
 
 	checked   map[string]bool  // forms, by source and controls
@@ -144,18 +148,18 @@ type crawler struct {
 }
 
 func (c *crawler) crawl() {
-	queue := append([]string{"/console/login", "/console/settings", "/console/pay?order=o1", FinancePath(bankDay)}, c.s.Batches...)
+	queue := append([]string{"/console/login", "/console/settings", "/console/pay?order=o1", parts.FinancePath(bankDay)}, c.s.Batches...)
 	seen := map[string]bool{}
 	for i := 0; i < len(queue); i++ {
-		page := ReadDocument(c.t, c.s.Session(c.as).Get(queue[i]))
+		page := consoletest.ReadDocument(c.t, c.s.Session(c.as).Get(queue[i]))
 		c.checkPage(page, trail{state: c.state, payouts: c.s.Payouts, sessions: c.s.Sessions, as: c.as, address: queue[i]})
 		for n := range page.Root.Descendants() {
-			link, err := url.Parse(Attribute(n, "href"))
-			if n.DataAtom != atom.A || err != nil || !strings.HasPrefix(link.Path, Root+"/") {
+			link, err := url.Parse(htmlform.Attribute(n, "href"))
+			if n.DataAtom != atom.A || err != nil || !strings.HasPrefix(link.Path, shell.Root+"/") {
 				continue
 			}
 			link.Fragment = ""
-			if !slices.Contains(formsFromQueries, strings.TrimPrefix(link.Path, Root)) {
+			if !slices.Contains(formsFromQueries, strings.TrimPrefix(link.Path, shell.Root)) {
 				link.RawQuery = ""
 			}
 			if shape := fmt.Sprint(link.Path, slices.Sorted(maps.Keys(link.Query()))); !seen[shape] {
@@ -165,10 +169,10 @@ func (c *crawler) crawl() {
 	}
 }
 
-func (c *crawler) checkPage(page *Document, way trail) {
+func (c *crawler) checkPage(page *consoletest.Document, way trail) {
 	for i, f := range page.Forms {
 		_, pattern := c.s.Consoles[0].Mux.Handler(httptest.NewRequest(http.MethodPost, f.To, nil))
-		route := strings.TrimPrefix(pattern, "POST "+Root)
+		route := strings.TrimPrefix(pattern, "POST "+shell.Root)
 		shape := f.Source + route + fmt.Sprint(len(f.Fields), f.Actions())
 		if c.checked[shape] || f == page.Confirmation() { // checkConfirmation has the latter
 			continue
@@ -183,21 +187,11 @@ func (c *crawler) checkPage(page *Document, way trail) {
 	}
 }
 
-// Actions are the values of the buttons that name one.
-func (f *HtmlForm) Actions() (values []string) {
-	for _, b := range f.Buttons {
-		if HasAttribute(b, "name") {
-			values = append(values, Attribute(b, "value"))
-		}
-	}
-	return values
-}
-
 // formCheck is one form under test.
 type formCheck struct {
 	*crawler
-	page  *Document
-	form  *HtmlForm
+	page  *consoletest.Document
+	form  *consoletest.HtmlForm
 	index int
 	route string
 }
@@ -208,7 +202,7 @@ func (c formCheck) errorf(format string, args ...any) {
 }
 
 // send submits a form and reports whether the console sent a command for it.
-func (c formCheck) send(f *HtmlForm, values url.Values) (result *Document, acted bool) {
+func (c formCheck) send(f *consoletest.HtmlForm, values url.Values) (result *consoletest.Document, acted bool) {
 	before := c.s.Commands.Load()
 	result = c.s.Session(c.as).Submit(f, values)
 	if result.Status >= http.StatusInternalServerError {
@@ -224,10 +218,10 @@ func (c formCheck) checkDefaults() {
 	if len(actions) == 0 {
 		return
 	}
-	name := Attribute(f.Buttons[len(f.Buttons)-1], "name")
-	tries := map[string]url.Values{"no action": values, "an unknown action": With(values, name, "unknown")}
+	name := htmlform.Attribute(f.Buttons[len(f.Buttons)-1], "name")
+	tries := map[string]url.Values{"no action": values, "an unknown action": consoletest.With(values, name, "unknown")}
 	if len(actions) > 1 && slices.ContainsFunc(f.Fields, submitsOnEnter) {
-		tries["Enter"] = Pressing(values, f.Buttons[0])
+		tries["Enter"] = consoletest.Pressing(values, f.Buttons[0])
 	}
 	for what, sent := range tries {
 		result, acted := c.send(f, sent)
@@ -242,20 +236,20 @@ func (c formCheck) checkDefaults() {
 // checkZero types 0 into each numeric field. It must be rejected before it reaches the API.
 func (c formCheck) checkZero() {
 	for _, field := range c.form.Fields {
-		name := Attribute(field, "name")
-		if !HasAttribute(field, "inputmode") && Attribute(field, "type") != "number" || IsSecret(field) || slices.Contains(zeroIsStrictest, name) {
+		name := htmlform.Attribute(field, "name")
+		if !consoletest.HasAttribute(field, "inputmode") && htmlform.Attribute(field, "type") != "number" || consoletest.IsSecret(field) || slices.Contains(zeroIsStrictest, name) {
 			continue
 		}
 		values := c.form.Filled()
 		for _, n := range c.form.Fields { // a field may count only with its box ticked
-			if Attribute(n, "type") == "checkbox" {
-				values.Set(Attribute(n, "name"), Attribute(n, "value"))
+			if htmlform.Attribute(n, "type") == "checkbox" {
+				values.Set(htmlform.Attribute(n, "name"), htmlform.Attribute(n, "value"))
 			}
 		}
-		button := c.form.Buttons[slices.IndexFunc(c.form.Buttons, func(b *html.Node) bool { return HasAttribute(b, "name") })]
+		button := c.form.Buttons[slices.IndexFunc(c.form.Buttons, func(b *html.Node) bool { return consoletest.HasAttribute(b, "name") })]
 		for _, zero := range []string{"0", "00", "0.00", "０", "-0"} {
-			values := With(values, name, zero)
-			result, acted := c.send(c.form, Pressing(values, button))
+			values := consoletest.With(values, name, zero)
+			result, acted := c.send(c.form, consoletest.Pressing(values, button))
 			if acted || result.Status != http.StatusUnprocessableEntity {
 				c.errorf("%s accepts %q", name, zero)
 				continue
@@ -266,13 +260,13 @@ func (c formCheck) checkZero() {
 }
 
 func (c formCheck) checkButton(button *html.Node, way trail) {
-	name, values := c.route+" "+Attribute(button, "value"), c.form.Filled()
+	name, values := c.route+" "+htmlform.Attribute(button, "value"), c.form.Filled()
 	c.reached[name] = true
-	if HasAttribute(button, "autofocus") {
+	if consoletest.HasAttribute(button, "autofocus") {
 		c.errorf("%q has the focus, so a repeated Enter presses it", name)
 	}
-	c.checkQuery(name, Pressing(values, button))
-	result, acted := c.send(c.form, Pressing(values, button))
+	c.checkQuery(name, consoletest.Pressing(values, button))
+	result, acted := c.send(c.form, consoletest.Pressing(values, button))
 	switch {
 	case result.Confirmation() != nil && !acted:
 		if _, known := c.confirmed[name]; !known {
@@ -293,10 +287,10 @@ func (c formCheck) checkButton(button *html.Node, way trail) {
 
 var statedAmount = regexp.MustCompile(`¥[0-9,]+\.[0-9]{2}`)
 
-func (c formCheck) checkConfirmation(name string, page *Document, entered url.Values) {
+func (c formCheck) checkConfirmation(name string, page *consoletest.Document, entered url.Values) {
 	f := page.Confirmation()
 	c.reached[f.Source] = true
-	effect := TextOf(page.Find("id", "effect"))
+	effect := consoletest.TextOf(page.Find("id", "effect"))
 	if !strings.HasSuffix(effect, ".") || strings.Contains(effect, "–") || !statedAmount.MatchString(effect) && !slices.Contains(withoutAmount, name) {
 		c.errorf("the confirmation of %q does not state amount and effect: %q", name, effect)
 	}
@@ -307,15 +301,15 @@ func (c formCheck) checkConfirmation(name string, page *Document, entered url.Va
 		c.errorf("Enter answers the confirmation of %q", name)
 	}
 	values := f.Filled()
-	yes := Pressing(values, f.Buttons[0])
+	yes := consoletest.Pressing(values, f.Buttons[0])
 	for what, sent := range map[string]url.Values{
-		"no answer": values, "an unknown answer": With(values, ConfirmField, "yes"), "no key": With(yes, "key", ""), "a changed form": With(yes, "added", "1"),
+		"no answer": values, "an unknown answer": consoletest.With(values, shell.ConfirmField, "yes"), "no key": consoletest.With(yes, "key", ""), "a changed form": consoletest.With(yes, "added", "1"),
 	} {
 		if _, acted := c.send(f, sent); acted {
 			c.errorf("%q acts with %s", name, what)
 		}
 	}
-	back, acted := c.send(f, Pressing(values, f.Buttons[1]))
+	back, acted := c.send(f, consoletest.Pressing(values, f.Buttons[1]))
 	if acted {
 		c.errorf("%q acts on going back", name)
 	}
@@ -332,22 +326,22 @@ func (c formCheck) checkConfirmation(name string, page *Document, entered url.Va
 
 // checkKept checks that the submitted form shows what was entered, and that all other forms
 // show what they showed before.
-func (c formCheck) checkKept(after string, result *Document, entered url.Values) {
+func (c formCheck) checkKept(after string, result *consoletest.Document, entered url.Values) {
 	want := url.Values{}
 	for _, n := range c.form.Fields {
-		name := Attribute(n, "name")
-		if IsSecret(n) && strings.Contains(result.HTML, `"`+TypedSecret+`"`) {
+		name := htmlform.Attribute(n, "name")
+		if consoletest.IsSecret(n) && strings.Contains(result.HTML, `"`+consoletest.TypedSecret+`"`) {
 			c.errorf("after %s the page contains the secret %s", after, name)
 		}
-		if !IsHidden(n) && !IsSecret(n) && entered.Has(name) {
+		if !consoletest.IsHidden(n) && !consoletest.IsSecret(n) && entered.Has(name) {
 			want[name] = entered[name]
 		}
 	}
 	if len(want) == 0 && len(visible(c.form)) == 0 {
 		return
 	}
-	if i := slices.IndexFunc(result.Forms, func(f *HtmlForm) bool { return f.To == Root+"/step-up" }); i >= 0 {
-		carried := result.Forms[i].Values(IsHidden)
+	if i := slices.IndexFunc(result.Forms, func(f *consoletest.HtmlForm) bool { return f.To == shell.Root+"/step-up" }); i >= 0 {
+		carried := result.Forms[i].Values(consoletest.IsHidden)
 		for name := range want {
 			if !slices.Equal(carried[name], want[name]) {
 				c.errorf("after %s the page for the second factor has %s=%q, want %q", after, name, carried[name], want[name])
@@ -370,7 +364,7 @@ func (c formCheck) checkKept(after string, result *Document, entered url.Values)
 			c.errorf("after %s values are lost (-want +got):\n%s", after, diff)
 		}
 		for n := range f.Node.Ancestors() {
-			if n.DataAtom == atom.Details && !HasAttribute(n, "open") {
+			if n.DataAtom == atom.Details && !consoletest.HasAttribute(n, "open") {
 				c.errorf("after %s the form is folded away", after)
 			}
 		}

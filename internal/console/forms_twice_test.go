@@ -10,11 +10,12 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
 // trail leads to a confirmation page on a new site in the same state.
 type trail struct {
-	state    LedgerState
+	state    consoletest.LedgerState
 	payouts  []string       // their numbers differ from site to site
 	sessions []client.Token // and so do these
 	as       client.Token
@@ -30,7 +31,7 @@ func (w trail) then(form, button int) trail {
 // confirmTwice lets the command through: it must succeed, and repeating the confirmation
 // must lead to the same page without a further event.
 func (w trail) confirmTwice(t *testing.T) {
-	s := NewFormSite(t, w.state)
+	s := consoletest.NewFormSite(t, w.state)
 	s.Refusal.Store(nil)
 	for i, no := range w.payouts {
 		w.address = strings.ReplaceAll(w.address, no, s.Payouts[i])
@@ -40,10 +41,10 @@ func (w trail) confirmTwice(t *testing.T) {
 		w.as, role = s.Sessions[i], string(domain.RolePlatform)
 	}
 	b := s.Session(w.as)
-	page := ReadDocument(t, b.Get(w.address))
+	page := consoletest.ReadDocument(t, b.Get(w.address))
 	for _, press := range w.presses {
 		f := page.Forms[press[0]]
-		values := Pressing(f.Filled(), f.Buttons[press[1]])
+		values := consoletest.Pressing(f.Filled(), f.Buttons[press[1]])
 		if values.Get("do") == "reverse" { // needs a top-up to reverse
 			s.Must(s.Platform().Credit(t.Context(), types.Movement{Money: apitest.CNY(values.Get("amount")), Reference: values.Get("reference")}))
 		}
@@ -52,7 +53,7 @@ func (w trail) confirmTwice(t *testing.T) {
 			s.Must(s.Platform().Adjust(t.Context(), entry))
 		}
 		if values.Get("do") == "assign" {
-			values = With(values, "payout_no", s.Request("6.00", "PAID"), "item", storeCredit(s, "6"))
+			values = consoletest.With(values, "payout_no", s.Request("6.00", "PAID"), "item", storeCredit(s, "6"))
 		}
 		page = b.Submit(f, values)
 	}
@@ -83,9 +84,9 @@ func (w trail) confirmTwice(t *testing.T) {
 	first := b.Confirmed(page.Shown)
 	once := events()
 	second := b.Confirmed(page.Shown)
-	for _, result := range []Shown{first, second} {
-		if d := ReadDocument(t, result); result.Status != http.StatusOK || result.At != first.At || d.Confirmation() != nil {
-			t.Errorf("status %d at %s: %s", result.Status, result.At, TextOf(d.Find("id", "main")))
+	for _, result := range []consoletest.Shown{first, second} {
+		if d := consoletest.ReadDocument(t, result); result.Status != http.StatusOK || result.At != first.At || d.Confirmation() != nil {
+			t.Errorf("status %d at %s: %s", result.Status, result.At, consoletest.TextOf(d.Find("id", "main")))
 		}
 	}
 	if twice := events(); once == before || twice != once {

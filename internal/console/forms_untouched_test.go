@@ -12,6 +12,9 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/htmlform"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/ledger"
 )
 
@@ -21,11 +24,11 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 		t.Skip("long: exhaustive")
 	}
 	t.Parallel()
-	s, ctx := NewFormSite(t, OpenShop), t.Context()
+	s, ctx := consoletest.NewFormSite(t, consoletest.OpenShop), t.Context()
 	perPayout, daily, monthly := apitest.CNY("40.00"), apitest.CNY("400.00"), apitest.CNY("4000.00")
 	s.Must(s.Owner().SetQuota(ctx, "amy", types.QuotaPut{PerPayout: &perPayout, DailyAmount: &daily, DailyCount: 12, MonthlyAmount: &monthly}))
 	settings := func() []any {
-		s.Session(apitest.Owner).Get(Root + "/team/amy") // waits for the view of quotas
+		s.Session(apitest.Owner).Get(shell.Root + "/team/amy") // waits for the view of quotas
 		m, err := s.Platform().Get(ctx)
 		s.Must(nil, err)
 		agents, err := s.Owner().Agents(ctx)
@@ -36,20 +39,24 @@ func TestUntouchedFormsChangeNothing(t *testing.T) {
 	}
 	var saved []string
 	saveAll := func(as client.Token, path string) {
-		load := func() []*HtmlForm { return ReadDocument(t, s.Session(as).Get(Root+path)).Forms }
+		load := func() []*consoletest.HtmlForm {
+			return consoletest.ReadDocument(t, s.Session(as).Get(shell.Root+path)).Forms
+		}
 		for i := range load() {
 			f := load()[i] // the forms of one page share an idempotency key
-			required := func(n *html.Node) bool { return HasAttribute(n, "required") && Attribute(n, "value") == "" }
+			required := func(n *html.Node) bool {
+				return consoletest.HasAttribute(n, "required") && htmlform.Attribute(n, "value") == ""
+			}
 			if len(visible(f)) == 0 || slices.ContainsFunc(f.Fields, required) { // nothing to edit, or a browser would not send it
 				continue
 			}
 			want := settings()
-			result := s.Session(as).Submit(f, Pressing(f.Values(func(*html.Node) bool { return true }), f.Buttons[0]))
+			result := s.Session(as).Submit(f, consoletest.Pressing(f.Values(func(*html.Node) bool { return true }), f.Buttons[0]))
 			if diff := cmp.Diff(want, settings()); diff != "" {
 				t.Errorf("%s at %s changes settings (-before +after):\n%s", f.Source, path, diff)
 			}
 			if result.Status == http.StatusOK && result.Confirmation() == nil {
-				saved = append(saved, Attribute(f.Buttons[0], "value"))
+				saved = append(saved, htmlform.Attribute(f.Buttons[0], "value"))
 			}
 		}
 	}

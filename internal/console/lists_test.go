@@ -10,7 +10,8 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/api/apitest"
-	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/console/display"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
 // brokenNumbers lists the numbers of a table of payouts that take more than one line.
@@ -22,7 +23,7 @@ const brokenNumbers = `[...document.querySelectorAll('.payouts tbody :is(.no a, 
 
 func TestWalletHasOneRowForAPayout(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"}) // stays held
 	no := s.Pay("o1", "20.00")
 	b := s.UpToDate(apitest.Owner)
@@ -32,7 +33,7 @@ func TestWalletHasOneRowForAPayout(t *testing.T) {
 	} {
 		page := b.Get(address)
 		var got []string
-		for word := range strings.FieldsSeq(TextAt(t, page, "entries")) {
+		for word := range strings.FieldsSeq(consoletest.TextAt(t, page, "entries")) {
 			if strings.Contains(word, "¥") {
 				got = append(got, word)
 			}
@@ -45,7 +46,7 @@ func TestWalletHasOneRowForAPayout(t *testing.T) {
 
 func TestEmptyListsOfferTheNextStep(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	button := func(href string) string { return `<p><a class="button main" href="` + href }
 	s.BrowserAs(apitest.Owner).Get("/console/records").Has(t, button("/console/pay"))
 	s.BrowserAs(apitest.Owner).Get("/console/records?search=nothing").Has(t, button("/console/records"))
@@ -58,11 +59,11 @@ func TestEmptyListsOfferTheNextStep(t *testing.T) {
 
 func TestOwnerRevealsTheCustomer(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	const account = "buyer-o1"
 	at := "/console/records/" + s.Pay("o1", "12.30")
 	owner, agent := s.BrowserAs(apitest.Owner), s.BrowserAs(apitest.Agent)
-	for what, page := range map[string]Shown{
+	for what, page := range map[string]consoletest.Shown{
 		"the record": owner.Get(at), "no reason": owner.Act(at, "reveal", "purpose", " "), "an agent": agent.Act(at, "reveal", "purpose", "curious"),
 	} {
 		if strings.Contains(page.HTML, account) {
@@ -72,7 +73,7 @@ func TestOwnerRevealsTheCustomer(t *testing.T) {
 	if !strings.Contains(owner.Get(at).HTML, `value="reveal"`) || strings.Contains(agent.Get(at).HTML, `value="reveal"`) {
 		t.Error("want the form for the owner alone")
 	}
-	if got := TextAt(t, owner.Act(at, "reveal", "purpose", "call back"), "revealed"); !strings.Contains(got, account) {
+	if got := consoletest.TextAt(t, owner.Act(at, "reveal", "purpose", "call back"), "revealed"); !strings.Contains(got, account) {
 		t.Errorf("the reveal shows %q", got)
 	}
 	var recorded []string
@@ -91,7 +92,7 @@ func TestOwnerRevealsTheCustomer(t *testing.T) {
 
 func TestInvitationAtTheEndOfASentence(t *testing.T) {
 	t.Parallel()
-	s := NewSiteWith(t, nil, nil)
+	s := consoletest.NewSiteWith(t, nil, nil)
 	path, err := s.World.Server.SetUpPath(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -106,21 +107,12 @@ func TestInvitationAtTheEndOfASentence(t *testing.T) {
 	}
 }
 
-func TestReasonsHaveEverydayWords(t *testing.T) {
-	t.Parallel()
-	for label, want := range map[string]string{"": "Promotion", "活动补偿": "Promotion", "Activity compensation": "Promotion", "Lucky draw": "Lucky draw"} {
-		if got := ReasonLabel(explain.English, "activity", label); got != want {
-			t.Errorf("the policy's label %q is shown as %q, want %q", label, got, want)
-		}
-	}
-}
-
 func TestWalletNamesTheOrder(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	no := s.Pay("o1", "20.00")
 	s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("5.00"), Reason: "other", OrderNo: "o2"})
-	s.UpToDate(apitest.Owner).Get("/console/wallet?kind=holds").Has(t, ">o1 · ", ">o2 · "+ReasonLabel("en", "other", ""))
+	s.UpToDate(apitest.Owner).Get("/console/wallet?kind=holds").Has(t, ">o1 · ", ">o2 · "+display.ReasonLabel("en", "other", ""))
 	page, err := s.As(apitest.Owner).Merchant("m1").PayoutsPage(t.Context(), client.PayoutFilter{PayoutNos: []string{no}}, client.Page{})
 	if err != nil || len(page.Payouts) != 1 || page.Payouts[0].PayoutNo != no {
 		t.Errorf("the filter gives %v, %v", page.Payouts, err)

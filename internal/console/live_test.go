@@ -9,12 +9,14 @@ import (
 	"testing"
 
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
 func TestQuietFeedSendsItsHeaders(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
-	address, err := url.Parse(s.URL + Root + "/live?merchant=m1&after=0")
+	s := consoletest.NewSite(t)
+	address, err := url.Parse(s.URL + shell.Root + "/live?merchant=m1&after=0")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,7 +25,7 @@ func TestQuietFeedSendsItsHeaders(t *testing.T) {
 		request.AddCookie(cookie)
 	}
 	quiet := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "") })
-	(&Console{Options: Options{API: quiet, Log: slog.Default()}}).Live(response, request)
+	(&shell.Console{Options: shell.Options{API: quiet, Log: slog.Default()}}).Live(response, request)
 	if response.Code != http.StatusOK || !response.Flushed {
 		t.Errorf("status %d, flushed: %t", response.Code, response.Flushed)
 	}

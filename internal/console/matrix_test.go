@@ -12,10 +12,12 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
 	"github.com/amends-ledger/amends/internal/auth/access"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
 // open tells whether a page is for a caller of merchant m1, by the API's table alone.
-func open(p *Page, role domain.Role, subject string, bound bool) bool {
+func open(p *shell.Page, role domain.Role, subject string, bound bool) bool {
 	return !slices.ContainsFunc(p.Needs, func(op string) bool {
 		e := access.Of(op)
 		switch {
@@ -36,7 +38,7 @@ func TestMatrix(t *testing.T) {
 		t.Skip("long: exhaustive")
 	}
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	if _, err := s.As(apitest.Owner).Merchant("m1").AddAgent(t.Context(), types.Operator{ID: "ned", Phone: "+8613700137000"}); err != nil {
 		t.Fatal(err)
 	}
@@ -48,8 +50,8 @@ func TestMatrix(t *testing.T) {
 	}
 	paid := s.Pay("o1", "12.30")
 	cells := map[int]int{}
-	ask := func(b *Browser, method string, p *Page, merchant string) Shown {
-		at := "/console" + strings.ReplaceAll(Sample.Replace(p.Path), SamplePayout, paid)
+	ask := func(b *consoletest.Browser, method string, p *shell.Page, merchant string) consoletest.Shown {
+		at := "/console" + strings.ReplaceAll(consoletest.Sample.Replace(p.Path), consoletest.SamplePayout, paid)
 		if method == http.MethodGet {
 			return b.Get(at + "?merchant=" + merchant)
 		}
@@ -68,7 +70,7 @@ func TestMatrix(t *testing.T) {
 		}
 		part := append(strings.Split(string(token), ":"), "", "")
 		role, merchant, subject := domain.Role(part[0]), part[1], part[2]
-		for _, p := range AllPages() {
+		for _, p := range consoletest.AllPages() {
 			methods := []string{http.MethodGet}
 			if p.Post != nil {
 				methods = append(methods, http.MethodPost)
@@ -107,7 +109,7 @@ func TestMatrix(t *testing.T) {
 	}
 	// A form that was open when somebody logged in for another shop does nothing there.
 	b := s.BrowserAs("owner:m1:boss")
-	if got := b.Post("/console/service", "merchant", "m2", "key", client.NewKey(), "do", "suspend"); got.Status != http.StatusUnprocessableEntity || !strings.Contains(got.HTML, English("problem.merchant", "merchant", "m2")) {
+	if got := b.Post("/console/service", "merchant", "m2", "key", client.NewKey(), "do", "suspend"); got.Status != http.StatusUnprocessableEntity || !strings.Contains(got.HTML, consoletest.English("problem.merchant", "merchant", "m2")) {
 		t.Errorf("a form of another merchant: %d: %s", got.Status, got.HTML)
 	}
 	if about, err := s.As(apitest.Owner).Merchant("m1").Get(t.Context()); err != nil || about.Service.State != "open" {

@@ -9,26 +9,18 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/htmlform"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
-// AddShop registers another merchant.
-func (s *Site) AddShop(id, name, zone string) {
-	s.T.Helper()
-	if _, err := s.As(apitest.Platform).Merchant(id).Put(s.T.Context(), types.MerchantPut{
-		Profile: types.MerchantProfile{Name: name, Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: zone, Currency: "CNY", Policy: "standard"},
-		Owner:   &types.Operator{ID: "chief", Phone: "+8613800138222"},
-	}); err != nil {
-		s.T.Fatal(err)
-	}
-}
-
 // menuOf lists the paths in a page's menu; the current one has a star.
-func menuOf(t *testing.T, page Shown) string {
+func menuOf(t *testing.T, page consoletest.Shown) string {
 	t.Helper()
 	var paths []string
-	for n := range ReadDocument(t, page).Find("id", "menu").Descendants() {
-		if path, _, _ := strings.Cut(strings.TrimPrefix(Attribute(n, "href"), Root+"/"), "?"); path != "" {
-			if HasAttribute(n, "aria-current") {
+	for n := range consoletest.ReadDocument(t, page).Find("id", "menu").Descendants() {
+		if path, _, _ := strings.Cut(strings.TrimPrefix(htmlform.Attribute(n, "href"), shell.Root+"/"), "?"); path != "" {
+			if consoletest.HasAttribute(n, "aria-current") {
 				path += "*"
 			}
 			paths = append(paths, path)
@@ -39,10 +31,10 @@ func menuOf(t *testing.T, page Shown) string {
 
 func TestMenus(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	check := func(as client.Token, path, want string) {
 		t.Helper()
-		if got := menuOf(t, s.UpToDate(as).Get(Root+path)); got != want {
+		if got := menuOf(t, s.UpToDate(as).Get(shell.Root+path)); got != want {
 			t.Errorf("%s at %s has the menu %q, want %q", as, path, got, want)
 		}
 	}
@@ -59,7 +51,7 @@ func TestMenus(t *testing.T) {
 // Whichever role the session is in, each page and command uses the one that it needs.
 func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 	t.Parallel()
-	s, ctx := &FormSite{Site: NewSite(t)}, t.Context()
+	s, ctx := &consoletest.FormSite{Site: consoletest.NewSite(t)}, t.Context()
 	s.AddAdministrator()
 	admin := s.As(s.Sessions[0])
 	s.Must(admin.Merchant("m1").AssumeOwnership(ctx))
@@ -68,20 +60,20 @@ func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 	for _, token := range []client.Token{s.Sessions[0], client.Token(owner.Token)} {
 		b := s.Session(token)
 		for _, path := range []string{"/pay?order=o1", "/limits", "/service", "/platform/people", "/upload/statement", "/roles"} {
-			if page := b.Get(Root + path); page.Status != http.StatusOK || strings.Contains(page.HTML, English("roles.switch")) || !strings.Contains(page.HTML, "<span>wang<") {
+			if page := b.Get(shell.Root + path); page.Status != http.StatusOK || strings.Contains(page.HTML, consoletest.English("roles.switch")) || !strings.Contains(page.HTML, "<span>wang<") {
 				t.Errorf("%s: status %d: %s", path, page.Status, page.HTML)
 			}
 		}
-		b.Confirmed(b.Post(Root+"/wallet", "key", client.NewKey(), "do", "credit", "amount", "5", "reference", client.NewKey()))
-		b.Post(Root+"/team", "key", client.NewKey(), "do", "exempt", "upto", "7").Has(t, `class="saved"`)
+		b.Confirmed(b.Post(shell.Root+"/wallet", "key", client.NewKey(), "do", "credit", "amount", "5", "reference", client.NewKey()))
+		b.Post(shell.Root+"/team", "key", client.NewKey(), "do", "exempt", "upto", "7").Has(t, `class="saved"`)
 	}
 	if m, err := s.Owner().Get(ctx); err != nil || m.Available != apitest.CNY("1010.00") {
 		t.Errorf("after two top-ups the wallet has %v, %v", m.Available, err)
 	}
 	own := s.Ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1"})
 	b := s.Session(client.Token(owner.Token))
-	approve := func() Shown {
-		return b.Confirmed(b.Post(Root+"/records/"+own.PayoutNo, "key", client.NewKey(), "do", "approve", "payout", own.PayoutNo))
+	approve := func() consoletest.Shown {
+		return b.Confirmed(b.Post(shell.Root+"/records/"+own.PayoutNo, "key", client.NewKey(), "do", "approve", "payout", own.PayoutNo))
 	}
 	approve().Has(t, "requires a second person") // although a token sent the request, and not this login
 	policy := s.LatestPolicy()
@@ -93,45 +85,45 @@ func TestOneShopNeedsNoRoleSwitch(t *testing.T) {
 	s.AddShop("m2", "Bikes", "UTC")
 	for _, token := range []client.Token{s.Sessions[0], client.Token(owner.Token)} {
 		b := s.Session(token)
-		b.Get(Root+"/pay?order=o2").Has(t, `name="amount"`, `href="/console/home?merchant=m2"`)
-		b.Get(Root+"/orders?merchant=m2").Has(t, `href="/console/pay?merchant=m1"`)
-		b.Get(Root+"/home?merchant=").Lacks(t, English("roles.switch"))
-		b.Get(Root+"/pay?merchant=m2").HasStatus(t, http.StatusForbidden) // somebody else's shop
+		b.Get(shell.Root+"/pay?order=o2").Has(t, `name="amount"`, `href="/console/home?merchant=m2"`)
+		b.Get(shell.Root+"/orders?merchant=m2").Has(t, `href="/console/pay?merchant=m1"`)
+		b.Get(shell.Root+"/home?merchant=").Lacks(t, consoletest.English("roles.switch"))
+		b.Get(shell.Root+"/pay?merchant=m2").HasStatus(t, http.StatusForbidden) // somebody else's shop
 	}
-	b.Expect(b.Confirmed(b.Act(PlatformPath, "register", "id", "m3", "owner", "owner", "phone", "13800138333", "zone", "Asia/Shanghai", "currency", "CNY", "policy", "standard", "own", "yes")),
-		Root+"/service?merchant=m3", `href="/console/pay?merchant=m3"`)
+	b.Expect(b.Confirmed(b.Act(shell.PlatformPath, "register", "id", "m3", "owner", "owner", "phone", "13800138333", "zone", "Asia/Shanghai", "currency", "CNY", "policy", "standard", "own", "yes")),
+		shell.Root+"/service?merchant=m3", `href="/console/pay?merchant=m3"`)
 }
 
 // What one tab shows has no effect on where another tab's links and forms lead.
 func TestMerchantIsInTheURL(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	s.AddShop("m2", "Bikes", "UTC")
 	b := s.UpToDate(apitest.Platform)
-	page := b.Get(Root + "/orders?merchant=m1")
+	page := b.Get(shell.Root + "/orders?merchant=m1")
 	page.Has(t, `href="/console/upload/orders?merchant=m1"`, `<a href="/console/orders?merchant=m2">Bikes</a>`, `<input type="hidden" name="merchant" value="m1">`)
-	for n := range ReadDocument(t, page).Root.Descendants() {
-		if n.Data == "a" && strings.HasPrefix(Attribute(n, "href"), Root) && !strings.Contains(Attribute(n, "href"), "merchant=") {
-			t.Errorf("%s names no merchant", Attribute(n, "href"))
+	for n := range consoletest.ReadDocument(t, page).Root.Descendants() {
+		if n.Data == "a" && strings.HasPrefix(htmlform.Attribute(n, "href"), shell.Root) && !strings.Contains(htmlform.Attribute(n, "href"), "merchant=") {
+			t.Errorf("%s names no merchant", htmlform.Attribute(n, "href"))
 		}
 	}
-	b.Get(Root+"/orders?q=o1").Has(t, English("choose.title"), `href="/console/orders?q=o1&amp;merchant=m2"`)
-	if saved := b.Confirmed(b.Post(Root+"/wallet", "merchant", "m2", "key", "k1", "do", "credit", "amount", "5", "reference", "r1")); saved.At != Root+"/wallet?merchant=m2" {
+	b.Get(shell.Root+"/orders?q=o1").Has(t, consoletest.English("choose.title"), `href="/console/orders?q=o1&amp;merchant=m2"`)
+	if saved := b.Confirmed(b.Post(shell.Root+"/wallet", "merchant", "m2", "key", "k1", "do", "credit", "amount", "5", "reference", "r1")); saved.At != shell.Root+"/wallet?merchant=m2" {
 		t.Errorf("a top-up for m2 leads to %s", saved.At)
 	}
 }
 
 func TestPhoneHasFiveTabsAndSettingsSevenEntries(t *testing.T) {
 	t.Parallel()
-	s := &FormSite{Site: NewSite(t)}
+	s := &consoletest.FormSite{Site: consoletest.NewSite(t)}
 	s.AddAdministrator()
 	s.Must(s.As(s.Sessions[0]).Merchant("m1").AssumeOwnership(t.Context()))
 	b := s.Session(s.Sessions[0])
-	document := ReadDocument(t, b.Get(Root+SettingsPath))
+	document := consoletest.ReadDocument(t, b.Get(shell.Root+shell.SettingsPath))
 	links := func(id string) (paths []string) {
 		for n := range document.Find("id", id).Descendants() {
-			if n.Data == "a" && Attribute(n.Parent, "class") != "desk" {
-				paths = append(paths, strings.TrimPrefix(Attribute(n, "href"), Root+"/"))
+			if n.Data == "a" && htmlform.Attribute(n.Parent, "class") != "desk" {
+				paths = append(paths, strings.TrimPrefix(htmlform.Attribute(n, "href"), shell.Root+"/"))
 			}
 		}
 		return paths

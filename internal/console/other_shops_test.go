@@ -11,12 +11,15 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/parts"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/ledger"
 )
 
 // addShop registers a merchant whose owner has no login.
-func addShop(s *ClearingSite, id string) client.Merchant {
+func addShop(s *consoletest.ClearingSite, id string) client.Merchant {
 	m := s.As(apitest.Platform).Merchant(id)
 	s.Must(m.Put(s.T.Context(), types.MerchantPut{
 		Profile: types.MerchantProfile{Name: "Shop " + id, Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "UTC", Currency: "CNY", Policy: "standard"},
@@ -25,7 +28,7 @@ func addShop(s *ClearingSite, id string) client.Merchant {
 	return m
 }
 
-func addOwnShop(s *ClearingSite, id string) client.Merchant {
+func addOwnShop(s *consoletest.ClearingSite, id string) client.Merchant {
 	m := addShop(s, id)
 	s.Wang.Expect(s.Wang.Get("/console/platform/merchants/"+id), "/console/platform/merchants/", `value="own"`)
 	s.Wang.Confirmed(s.Wang.Post("/console/platform/merchants/"+id, "key", client.NewKey(), "do", "own"))
@@ -34,13 +37,13 @@ func addOwnShop(s *ClearingSite, id string) client.Merchant {
 
 func TestRightsFollowTheOwnerOfAllShops(t *testing.T) {
 	t.Parallel()
-	s := NewClearingSite(t)
+	s := consoletest.NewClearingSite(t)
 	s.Must(s.Owner().SetSMSCover(t.Context(), types.SMSCover{Total: apitest.CNY("0.00")}))
 	link, err := s.Owner().InviteMember(t.Context(), types.MemberInvite{Role: "finance", Account: "fay"})
 	s.Must(nil, err)
 	fay, _ := s.Join(link.Path, "fay")
-	ask := func() Shown { return s.Ask(s.Wang, "100.00", "merchant", "m1") }
-	check := func(when string, code Shown, sole bool) {
+	ask := func() consoletest.Shown { return s.Ask(s.Wang, "100.00", "merchant", "m1") }
+	check := func(when string, code consoletest.Shown, sole bool) {
 		t.Helper()
 		page := s.EnterCode(s.Wang, code)
 		if c := s.ConclusionOf(page); c.SelfApproved != sole || (c.State == domain.AwaitingApproval) == sole {
@@ -75,7 +78,7 @@ func TestRightsFollowTheOwnerOfAllShops(t *testing.T) {
 
 func TestOrderIsFoundInAnyShopOfThePerson(t *testing.T) {
 	t.Parallel()
-	s, ctx := NewClearingSite(t), t.Context()
+	s, ctx := consoletest.NewClearingSite(t), t.Context()
 	for _, id := range []string{"m2", "m3"} {
 		s.Must(addOwnShop(s, id).PutOrders(ctx, []types.OrderPut{{OrderNo: id + "-7001", OrderFacts: types.OrderFacts{Total: apitest.CNY("80.00")}}}))
 	}
@@ -99,31 +102,31 @@ func TestOrderIsFoundInAnyShopOfThePerson(t *testing.T) {
 
 func TestHomeOfAllShopsHasTheOwnersReviews(t *testing.T) {
 	t.Parallel()
-	s := NewClearingSite(t)
+	s := consoletest.NewClearingSite(t)
 	s.EnterCode(s.Amy, s.Ask(s.Amy, "6.00", "payee_kind", "alipay", "payee", "13812340001", "payee_name", "Li Lei"))
 	addOwnShop(s, "m2")
 	const review = `href="/console/todo?merchant=m1#review"`
-	s.Wang.Get(Root+"/home?merchant=").Has(t, review, English("todo.review"))
+	s.Wang.Get(shell.Root+"/home?merchant=").Has(t, review, consoletest.English("todo.review"))
 	addShop(s, "m3")
-	s.Wang.Get(Root+"/home?merchant=").Lacks(t, review)
+	s.Wang.Get(shell.Root+"/home?merchant=").Lacks(t, review)
 }
 
 func TestReportOfAllShopsNamesAnAddedReason(t *testing.T) {
 	t.Parallel()
-	s := NewClearingSite(t)
-	s.Wang.Confirmed(s.Wang.PressOn(s.Wang.Get(StandardPolicy), "reasons", "new_reason", "Crushed parcel"))
+	s := consoletest.NewClearingSite(t)
+	s.Wang.Confirmed(s.Wang.PressOn(s.Wang.Get(consoletest.StandardPolicy), "reasons", "new_reason", "Crushed parcel"))
 	reasons := s.LatestPolicy().ReasonsAllowed
 	code := reasons[len(reasons)-1]
 	s.Must(nil, s.Orders(t.Context(), "crushed"))
-	s.EnterCode(s.Amy, s.Amy.Act(Root+"/pay", "ask", "order", "crushed", "amount", "6", "reason", code))
+	s.EnterCode(s.Amy, s.Amy.Act(shell.Root+"/pay", "ask", "order", "crushed", "amount", "6", "reason", code))
 	addOwnShop(s, "m2")
 	for _, page := range []string{"/report", "/records"} {
-		s.Wang.Get(Root+page+"?currency=CNY").Has(t, ">Crushed parcel<")
+		s.Wang.Get(shell.Root+page+"?currency=CNY").Has(t, ">Crushed parcel<")
 	}
 }
 
 // addWaitingShop gives wang a second shop, where amy's request awaits approval.
-func addWaitingShop(s *ClearingSite) (payoutNo string) {
+func addWaitingShop(s *consoletest.ClearingSite) (payoutNo string) {
 	ctx := s.T.Context()
 	shop := addOwnShop(s, "m2")
 	s.Must(shop.PutOrders(ctx, []types.OrderPut{{OrderNo: "7001", OrderFacts: types.OrderFacts{State: "completed", Customer: "lily", Total: apitest.CNY("300.00")}}}))
@@ -136,70 +139,70 @@ func addWaitingShop(s *ClearingSite) (payoutNo string) {
 	s.Join(link.Path, "amy")
 	amy := s.LogIn("amy")
 	amy.Post("/console/roles", "do", "switch", "as", "agent/m2")
-	asked := amy.PressOn(amy.Get(Root+"/pay?order=7001"), "ask", "amount", "30", "reason", "quality")
+	asked := amy.PressOn(amy.Get(shell.Root+"/pay?order=7001"), "ask", "amount", "30", "reason", "quality")
 	poll.Until(s.T, "the code is sent", func() bool {
 		asked = amy.Get(asked.At)
 		return strings.Contains(asked.HTML, `id="sandbox-code"`)
 	})
 	code := s.ShownText(asked, "sandbox-code")
-	return PayoutAt(amy.PressOn(asked, "confirm", "code", code))
+	return consoletest.PayoutAt(amy.PressOn(asked, "confirm", "code", code))
 }
 
 func TestToDoCoversAllOwnShops(t *testing.T) {
 	t.Parallel()
-	s := NewClearingSite(t)
+	s := consoletest.NewClearingSite(t)
 	s.EnterCode(s.Amy, s.Ask(s.Amy, "150.00"))
 	elsewhere := addWaitingShop(s)
 
-	home := s.Wang.Get(Root + "/home?merchant=")
-	home.Has(t, `<b class="count">2</b>`, English("home.all.own"))
+	home := s.Wang.Get(shell.Root + "/home?merchant=")
+	home.Has(t, `<b class="count">2</b>`, consoletest.English("home.all.own"))
 	if got := menuOf(t, home); got != "home* todo pay orders records report wallet settings" {
 		t.Errorf("the menu is %q", got)
 	}
-	list := ReadDocument(t, s.Wang.Get(TodoAddress+"?merchant=m1"))
-	approval := list.Forms[slices.IndexFunc(list.Forms, func(f *HtmlForm) bool { return f.Filled().Get("payout") == elsewhere })]
-	s.Wang.Submit(approval, With(approval.Filled(), "do", "approve")).Has(t, `<b class="count">1</b>`, "¥150.00")
+	list := consoletest.ReadDocument(t, s.Wang.Get(shell.TodoAddress+"?merchant=m1"))
+	approval := list.Forms[slices.IndexFunc(list.Forms, func(f *consoletest.HtmlForm) bool { return f.Filled().Get("payout") == elsewhere })]
+	s.Wang.Submit(approval, consoletest.With(approval.Filled(), "do", "approve")).Has(t, `<b class="count">1</b>`, "¥150.00")
 	poll.Until(t, "the other shop's payout is paid", func() bool {
 		p, err := s.As(apitest.Platform).Merchant("m2").Payout(t.Context(), elsewhere)
 		return err == nil && p.Status == "PAID"
 	})
 
 	s.Must(s.As(apitest.Platform).Merchant("m2").ResolvePayout(t.Context(), elsewhere, types.Outcome{Outcome: "returned", Evidence: "a letter"}))
-	s.Wang.Get(TodoAddress+"?merchant=m1").Has(t, "from="+elsewhere+"&amp;merchant=m2")
+	s.Wang.Get(shell.TodoAddress+"?merchant=m1").Has(t, "from="+elsewhere+"&amp;merchant=m2")
 	amy := s.LogIn("amy")
 	amy.Post("/console/roles", "do", "switch", "as", "agent/m1")
-	amy.Get(TodoAddress).Has(t, `<b class="count">1</b>`, `value="agent/m2/amy"`)
+	amy.Get(shell.TodoAddress).Has(t, `<b class="count">1</b>`, `value="agent/m2/amy"`)
 }
 
 func TestOwnerSavesLimitsWithoutAPlatform(t *testing.T) {
 	t.Parallel()
-	s := NewClearingSite(t)
-	page := s.Wang.Get(Root + "/limits")
+	s := consoletest.NewClearingSite(t)
+	page := s.Wang.Get(shell.Root + "/limits")
 	page.Has(t, `id="advanced"><summary>`, `href="/console/marks"`)
 	asked := s.Wang.PressOn(page, "limits", "amount_max", "250")
-	asked.Has(t, English("confirm.save_limits.effect"))
-	asked.Lacks(t, English("confirm.publish"))
+	asked.Has(t, consoletest.English("confirm.save_limits.effect"))
+	asked.Lacks(t, consoletest.English("confirm.publish"))
 	s.Wang.Confirmed(asked)
 	if got := s.LatestPolicy().AmountMax.Minor; got != 250_00 {
 		t.Errorf("the limit is %d", got)
 	}
-	s.Wang.Get(Root+"/platform").Lacks(t, ">standard</td>")
-	s.Wang.Get(Root+"/upload/orders").Lacks(t, `value="allow"`)
+	s.Wang.Get(shell.Root+"/platform").Lacks(t, ">standard</td>")
+	s.Wang.Get(shell.Root+"/upload/orders").Lacks(t, `value="allow"`)
 	addShop(s, "m2")
-	s.Wang.Get(StandardPolicy).Lacks(t, `id="advanced"`)
+	s.Wang.Get(consoletest.StandardPolicy).Lacks(t, `id="advanced"`)
 }
 
 func TestAuthenticatorProtectsEveryShopOfALogin(t *testing.T) {
 	t.Parallel()
-	s, ctx := NewClearingSite(t), t.Context()
+	s, ctx := consoletest.NewClearingSite(t), t.Context()
 	no := addWaitingShop(s)
 	code := enrolFactor(s, s.Owner())
 	for _, shop := range []string{"", "m2"} {
-		s.Wang.Get(Root+"/account?merchant="+shop).Has(t, English("account.factor.replace"))
+		s.Wang.Get(shell.Root+"/account?merchant="+shop).Has(t, consoletest.English("account.factor.replace"))
 	}
-	s.Wang.Post(Root+"/account", "merchant", "m2", "do", "enrol", OwnerPasswordField, TestPassword).HasStatus(t, http.StatusConflict)
+	s.Wang.Post(shell.Root+"/account", "merchant", "m2", "do", "enrol", parts.OwnerPasswordField, consoletest.TestPassword).HasStatus(t, http.StatusConflict)
 
-	proveFactor(s, t, s.Wang.PressOn(s.Wang.Get(TodoAddress+"?merchant=m1"), "approve"), code)
+	proveFactor(s, t, s.Wang.PressOn(s.Wang.Get(shell.TodoAddress+"?merchant=m1"), "approve"), code)
 	poll.Until(t, "the other shop's payout is paid", func() bool {
 		p, err := s.As(apitest.Platform).Merchant("m2").Payout(ctx, no)
 		return err == nil && p.Status == "PAID"
@@ -208,19 +211,19 @@ func TestAuthenticatorProtectsEveryShopOfALogin(t *testing.T) {
 
 func TestHomeAndLimitsNameBothShops(t *testing.T) {
 	t.Parallel()
-	s := NewClearingSite(t)
+	s := consoletest.NewClearingSite(t)
 	addWaitingShop(s)
-	s.Wang.PressOn(s.Wang.Get(Root+"/service?merchant=m2"), "suspend")
-	s.Wang.Get(Root+"/home?merchant=").Has(t, "¥470.00", "Shop m2: "+English("home.suspended"))
-	limits := s.Wang.Get(Root + "/limits?merchant=")
-	limits.Has(t, English("limits.shops"), ", Shop m2", `href="/console/home?merchant="><svg`)
-	s.Wang.PressOn(limits, "limits", "amount_max", "250").Has(t, English("limits.shops"), ", Shop m2")
+	s.Wang.PressOn(s.Wang.Get(shell.Root+"/service?merchant=m2"), "suspend")
+	s.Wang.Get(shell.Root+"/home?merchant=").Has(t, "¥470.00", "Shop m2: "+consoletest.English("home.suspended"))
+	limits := s.Wang.Get(shell.Root + "/limits?merchant=")
+	limits.Has(t, consoletest.English("limits.shops"), ", Shop m2", `href="/console/home?merchant="><svg`)
+	s.Wang.PressOn(limits, "limits", "amount_max", "250").Has(t, consoletest.English("limits.shops"), ", Shop m2")
 }
 
 func TestUnreadableShopIsNamed(t *testing.T) {
 	t.Parallel()
 	var down atomic.Bool
-	s := NewClearingSite(t)
+	s := consoletest.NewClearingSite(t)
 	for _, c := range s.Consoles {
 		api := c.Options.API
 		c.Options.API = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -232,21 +235,21 @@ func TestUnreadableShopIsNamed(t *testing.T) {
 		})
 	}
 	addOwnShop(s, "m2")
-	notice := English("todo.unread", "shop", "Shop m2")
-	s.Wang.Get(TodoAddress+"?merchant=m1").Lacks(t, notice)
+	notice := consoletest.English("todo.unread", "shop", "Shop m2")
+	s.Wang.Get(shell.TodoAddress+"?merchant=m1").Lacks(t, notice)
 	down.Store(true)
-	s.Wang.Get(TodoAddress+"?merchant=m1").Has(t, notice)
-	s.Wang.Get(Root+"/home?merchant=").Has(t, notice)
+	s.Wang.Get(shell.TodoAddress+"?merchant=m1").Has(t, notice)
+	s.Wang.Get(shell.Root+"/home?merchant=").Has(t, notice)
 }
 
 func TestExportInTheWrongShopIsNoticed(t *testing.T) {
 	t.Parallel()
-	s := NewClearingSite(t)
+	s := consoletest.NewClearingSite(t)
 	addWaitingShop(s) // with a payout on 7001
 	for order, want := range map[string]bool{"7001": true, "7002": false} {
 		preview := s.Wang.Upload("/upload/orders", "orders.csv", []byte("order_no,total,customer\n"+order+",300.00,lily\n"))
 		s.Wang.PressOn(preview, "import").Has(t, `id="uploaded"`)
-		for _, page := range []Shown{preview, s.Amy.Get(Root + "/pay?order=" + order)} {
+		for _, page := range []consoletest.Shown{preview, s.Amy.Get(shell.Root + "/pay?order=" + order)} {
 			if got := strings.Contains(page.HTML, `id="other-shop"`); got != want {
 				t.Errorf("order %s at %s: warned %t, want %t", order, page.At, got, want)
 			}
@@ -256,12 +259,12 @@ func TestExportInTheWrongShopIsNoticed(t *testing.T) {
 
 func TestOwnerRepliesAsHerShop(t *testing.T) {
 	t.Parallel()
-	s := NewClearingSite(t)
-	no := PayoutAt(s.Ask(s.Amy, "6.00"))
+	s := consoletest.NewClearingSite(t)
+	no := consoletest.PayoutAt(s.Ask(s.Amy, "6.00"))
 	addOwnShop(s, "m2")
 	ctx, id := t.Context(), domain.DisputeID(no, 1)
 	s.Must(s.Owner().Cancel(ctx, no, "a typo"))
 	s.Must(s.Platform().Contest(ctx, no, types.DisputeOpen{Kind: domain.DisputeOther, Side: domain.SideCustomer, Why: "too slow"}))
-	page := s.Wang.Act(CaseAddress(id), "reply", "merchant", "m1", "text", "sorry")
+	page := s.Wang.Act(parts.CaseAddress(id), "reply", "merchant", "m1", "text", "sorry")
 	page.Has(t, "sorry", `<span class="badge">Merchant</span>`)
 }

@@ -3,40 +3,15 @@ package console
 import (
 	"net/http"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/client"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
-	"github.com/amends-ledger/amends/internal/auth/access"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
-
-// MaxPage is how long a page may be: it is loaded over phones.
-const MaxPage = 100 << 10
-
-// Sample fills the parts of a page's path. A page with a part of its own adds it here.
-var Sample = strings.NewReplacer("{payout}", SamplePayout, "{batch}", "none", "{order}", "o1", "{agent}", "amy", "{export}", "ex_none", "{id}", "m1", "{policy}", "standard", "{webhook}", "wh_none", "{kind}", "s3",
-	"{case}", SamplePayout+"-D1", "{document}", "file", "{attachment}", strings.Repeat("0", 64))
-
-// SamplePayout is the number of one that there is not.
-const SamplePayout = "P2V7K9M4X1QRT8WY6ZJ3N"
-
-// AllPages is the table with its handlers.
-func AllPages() []Page {
-	pages, err := HandledPages(testedScreens)
-	if err != nil {
-		panic(err)
-	}
-	return pages
-}
-
-// SeenBy tells whether a role may see a page.
-func SeenBy(role string, p *Page) bool {
-	return !slices.ContainsFunc(p.Needs, func(op string) bool { return !slices.Contains(access.Of(op).Roles, domain.Role(role)) })
-}
 
 // Every page of the table, as everybody and in every language: who may not see it is told
 // what is missing, and it is in nobody's menu who may not.
@@ -45,7 +20,7 @@ func TestPages(t *testing.T) {
 		t.Skip("long: opens every page in every language")
 	}
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	named := regexp.MustCompile(`\b[a-z_]+\.[a-z_]+(\.[a-z_]+)*\b`)
 	for _, as := range []client.Token{apitest.Owner, apitest.Agent, apitest.Platform, apitest.Auditor} {
 		role, _, _ := strings.Cut(string(as), ":")
@@ -58,19 +33,19 @@ func TestPages(t *testing.T) {
 				tabs, _, _ = strings.Cut(tabs, "</nav>")
 				menu += tabs
 			}
-			for _, p := range AllPages() {
-				may := SeenBy(role, &p)
+			for _, p := range consoletest.AllPages() {
+				may := consoletest.SeenBy(role, &p)
 				if got := strings.Contains(menu, `href="/console`+p.Path+`"`); got && !may || p.IsSetting() && may && !got && p.Name != "policies" {
 					t.Errorf("%s: in the menu of %s: %t", p.Path, role, got)
 				}
-				got := b.Get("/console" + Sample.Replace(p.Path))
+				got := b.Get("/console" + consoletest.Sample.Replace(p.Path))
 				switch {
 				case !may && got.Status != http.StatusForbidden:
 					t.Errorf("%s as %s: %d, and it is forbidden", p.Path, role, got.Status)
 				case may && got.Status != http.StatusOK && !(got.Status == http.StatusNotFound && strings.Contains(p.Path, "{")):
 					t.Errorf("%s as %s: %d: %s", p.Path, role, got.Status, got.HTML)
 				}
-				if len(got.HTML) > MaxPage || !strings.Contains(got.HTML, `<html lang="`+string(lang)+`">`) {
+				if len(got.HTML) > consoletest.MaxPage || !strings.Contains(got.HTML, `<html lang="`+string(lang)+`">`) {
 					t.Errorf("%s in %s has %d bytes: %.200s", p.Path, lang, len(got.HTML), got.HTML)
 				}
 				for _, name := range named.FindAllString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(got.HTML, " "), -1) {
@@ -84,9 +59,9 @@ func TestPages(t *testing.T) {
 // What people get from a page is what its headers allow, and nobody keeps it.
 func TestHeaders(t *testing.T) {
 	t.Parallel()
-	got := NewSite(t).BrowserAs(apitest.Agent).Get("/console/pay")
+	got := consoletest.NewSite(t).BrowserAs(apitest.Agent).Get("/console/pay")
 	for name, want := range map[string]string{
-		"Content-Security-Policy": ContentPolicy, "X-Content-Type-Options": "nosniff", "Referrer-Policy": "same-origin", "Cache-Control": "no-store",
+		"Content-Security-Policy": shell.ContentPolicy, "X-Content-Type-Options": "nosniff", "Referrer-Policy": "same-origin", "Cache-Control": "no-store",
 	} {
 		if got.Header.Get(name) != want {
 			t.Errorf("%s: %q", name, got.Header.Get(name))

@@ -8,6 +8,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails/sandbox"
 )
@@ -17,7 +18,7 @@ import (
 func TestWaitsForTheCustomer(t *testing.T) {
 	t.Parallel()
 	var book *ledger.Ledger
-	s := NewSiteWith(t, func(o *api.Options) { book = o.Ledger }, nil)
+	s := consoletest.NewSiteWith(t, func(o *api.Options) { book = o.Ledger }, nil)
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +54,7 @@ func TestWaitsForTheCustomer(t *testing.T) {
 		}
 		for _, at := range []string{"/console/pay/", "/console/records/"} {
 			page := browser.Get(at + no)
-			if !strings.Contains(page.HTML, Fragment("step.PayeeAsked")) && !strings.Contains(page.HTML, English("todo.customer")) {
+			if !strings.Contains(page.HTML, consoletest.Fragment("step.PayeeAsked")) && !strings.Contains(page.HTML, consoletest.English("todo.customer")) {
 				t.Errorf("%s%s does not say that it waits: %s", at, no, page.HTML)
 			}
 			if named := strings.Contains(page.HTML, "amends rails cancel"); named == strings.HasPrefix(link, "https://") {

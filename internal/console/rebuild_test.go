@@ -24,6 +24,8 @@ import (
 	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/api"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/workflow"
@@ -52,7 +54,7 @@ func (l heldLog) Subscribe(ctx context.Context, after eventstore.Position, f eve
 
 // rebuildingSite is another server on a site's ledger, whose views are rebuilt up to a position.
 // finish lets the rebuild end.
-func rebuildingSite(t *testing.T, s *Site, at eventstore.Position, change func(*Options)) (_ *Site, finish func()) {
+func rebuildingSite(t *testing.T, s *consoletest.Site, at eventstore.Position, change func(*shell.Options)) (_ *consoletest.Site, finish func()) {
 	o := s.Options
 	log := heldLog{o.Store, at, make(chan struct{})}
 	o.Metrics, o.Exports = nil, t.TempDir()
@@ -65,7 +67,7 @@ func rebuildingSite(t *testing.T, s *Site, at eventstore.Position, change func(*
 		t.Fatal(err)
 	}
 	server := api.New(o)
-	held, free := NewConsole(t, server, change), NewConsole(t, server, change)
+	held, free := consoletest.NewConsole(t, server, change), consoletest.NewConsole(t, server, change)
 	held.ViewWait = time.Millisecond // no wait can succeed
 	var finished atomic.Bool
 	web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -81,7 +83,7 @@ func rebuildingSite(t *testing.T, s *Site, at eventstore.Position, change func(*
 			t.Error(err)
 		}
 	})
-	return &Site{World: s.World, Server: web, T: t}, sync.OnceFunc(func() {
+	return &consoletest.Site{World: s.World, Server: web, T: t}, sync.OnceFunc(func() {
 		finished.Store(true)
 		close(log.released)
 	})
@@ -100,10 +102,10 @@ var (
 	instants = regexp.MustCompile(`\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*|"request_id":"[^"]*"|Request ID \S+`)
 )
 
-func readPage(b *Browser, path string) reading {
+func readPage(b *consoletest.Browser, path string) reading {
 	got := b.Get(path)
 	text := markup.ReplaceAllString(mainPart.FindString(got.HTML), " ")
-	says := strings.Contains(text, English("problem.VIEW_BEHIND")) && strings.Contains(text, "% ready")
+	says := strings.Contains(text, consoletest.English("problem.VIEW_BEHIND")) && strings.Contains(text, "% ready")
 	return reading{got.Status, instants.ReplaceAllString(text, ""), says && got.Status == 503 && got.Header.Get("Refresh") != ""}
 }
 
@@ -118,18 +120,18 @@ func firstAllowed[C any](read func(C, string) reading, target string, callers ..
 	return got
 }
 
-func readRoute(s *Site, target string) reading {
+func readRoute(s *consoletest.Site, target string) reading {
 	read := func(token client.Token, target string) reading { return readRouteAs(s, token, target) }
 	return firstAllowed(read, target, apitest.Owner, apitest.Platform, apitest.Auditor, apitest.Agent, "processor::sandbox")
 }
 
-func readRouteAs(s *Site, token client.Token, target string) reading {
+func readRouteAs(s *consoletest.Site, token client.Token, target string) reading {
 	r, err := http.NewRequestWithContext(s.T.Context(), http.MethodGet, s.URL+target, nil)
 	if err != nil {
 		s.T.Fatal(err)
 	}
 	r.Header.Set("Authorization", "Bearer "+string(token))
-	res, err := Transport.RoundTrip(r)
+	res, err := consoletest.Transport.RoundTrip(r)
 	if err != nil {
 		s.T.Fatal(err)
 	}
@@ -149,7 +151,7 @@ func readRouteAs(s *Site, token client.Token, target string) reading {
 
 // getRoutes returns a target for each GET operation of the OpenAPI document, by its ID. A parameter
 // without a value gets its example.
-func getRoutes(s *Site, values map[string]string) map[string]string {
+func getRoutes(s *consoletest.Site, values map[string]string) map[string]string {
 	var doc struct {
 		Paths map[string]map[string]struct {
 			OperationID string
@@ -191,7 +193,7 @@ func TestReadsDuringARebuild(t *testing.T) {
 		t.Skip("long: reads every route and page")
 	}
 	t.Parallel()
-	s, ctx := NewSite(t), t.Context()
+	s, ctx := consoletest.NewSite(t), t.Context()
 	must := func(_ any, err error) {
 		t.Helper()
 		if err != nil {
@@ -210,7 +212,7 @@ func TestReadsDuringARebuild(t *testing.T) {
 	held, finish := rebuildingSite(t, s, half, nil)
 
 	// Payouts go on: this one is requested, confirmed and paid by the server that rebuilds.
-	amy, err := client.New(held.URL, client.Options{Tokens: apitest.Agent, Transport: Transport})
+	amy, err := client.New(held.URL, client.Options{Tokens: apitest.Agent, Transport: consoletest.Transport})
 	must(nil, err)
 	asked, err := amy.Merchant("m1").RequestPayout(ctx, types.PayoutRequest{Money: apitest.CNY("1.00"), Reason: "shipping", OrderNo: "o3"})
 	must(nil, err)
@@ -231,21 +233,21 @@ func TestReadsDuringARebuild(t *testing.T) {
 				reads[target] = func() reading { return readRoute(held, target) }
 			}
 		}
-		for _, p := range AllPages() {
+		for _, p := range consoletest.AllPages() {
 			if p.Name == "health" { // likewise
 				continue
 			}
-			path := strings.NewReplacer(SamplePayout, payout, "o1", order).Replace(Root + Sample.Replace(p.Path))
+			path := strings.NewReplacer(consoletest.SamplePayout, payout, "o1", order).Replace(shell.Root + consoletest.Sample.Replace(p.Path))
 			reads[path+" for all merchants"] = func() reading { return readPage(platform, path) }
 			reads[path] = func() reading {
 				return firstAllowed(readPage, path+"?merchant=m1", owner, platform, auditor)
 			}
 		}
 		for _, path := range []string{"/pay?order=" + order, "/search?q=" + order, "/records/" + payout, "/todo"} {
-			reads[path+" as an agent"] = func() reading { return readPage(agent, Root+path) }
+			reads[path+" as an agent"] = func() reading { return readPage(agent, shell.Root+path) }
 		}
 	}
-	if got := readPage(platform, Root+HealthPage.Path); got.status != http.StatusOK {
+	if got := readPage(platform, shell.Root+shell.HealthPage.Path); got.status != http.StatusOK {
 		t.Errorf("Health during the rebuild: %d %s", got.status, got.content)
 	}
 	names := slices.Sorted(maps.Keys(reads))
@@ -283,7 +285,7 @@ func TestReadsDuringARebuild(t *testing.T) {
 // Whether an administrator may approve their own payout depends on the number of merchants.
 func TestSoleOwnerApprovesDuringARebuild(t *testing.T) {
 	t.Parallel()
-	s, ctx := &FormSite{Site: NewSite(t)}, t.Context()
+	s, ctx := &consoletest.FormSite{Site: consoletest.NewSite(t)}, t.Context()
 	s.AddAdministrator()
 	admin := s.As(s.Sessions[0])
 	s.Must(admin.Merchant("m1").AssumeOwnership(ctx))
@@ -295,7 +297,7 @@ func TestSoleOwnerApprovesDuringARebuild(t *testing.T) {
 	own := s.Ask(apitest.Owner, types.PayoutRequest{Money: apitest.CNY("150.00"), Reason: "quality", OrderNo: "o1"})
 
 	held, _ := rebuildingSite(t, s.Site, 3, nil)
-	owner, err := client.New(held.URL, client.Options{Tokens: client.Token(session.Token), Transport: Transport})
+	owner, err := client.New(held.URL, client.Options{Tokens: client.Token(session.Token), Transport: consoletest.Transport})
 	s.Must(nil, err)
 	s.Must(owner.Merchant("m1").Approve(ctx, own.PayoutNo, ""))
 	s.AwaitStatus(own.PayoutNo, "AWAITING_SMS")

@@ -12,6 +12,9 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/api"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/display"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
@@ -27,36 +30,36 @@ func TestSandboxNotice(t *testing.T) {
 	type state struct{ ledger, merchant types.Sandbox }
 	var now atomic.Pointer[state]
 	now.Store(&state{})
-	s := NewSiteWith(t, func(o *api.Options) {
+	s := consoletest.NewSiteWith(t, func(o *api.Options) {
 		o.Sandbox = func(merchant string) types.Sandbox {
 			if merchant == "m1" {
 				return now.Load().merchant
 			}
 			return now.Load().ledger
 		}
-	}, func(o *Options) { o.Demo = nil })
+	}, func(o *shell.Options) { o.Demo = nil })
 	if err := s.Shop(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	check := func(b *Browser, path string, want ...string) {
+	check := func(b *consoletest.Browser, path string, want ...string) {
 		t.Helper()
 		got := html.UnescapeString(sandboxBanner.FindString(b.Get(path).HTML))
 		if n := strings.Count(got, "<p>"); n != len(want) {
 			t.Errorf("%s in %s: the notice is %q, want %v", path, b.Lang, got, want)
 		}
 		onlySMS := len(want) == 1 && want[0] == "sandbox.sms.command"
-		if title := "<strong>" + Say(explain.Lang(b.Lang), "sandbox.title.sms") + "</strong>"; strings.Contains(got, title) != onlySMS {
+		if title := "<strong>" + display.Say(explain.Lang(b.Lang), "sandbox.title.sms") + "</strong>"; strings.Contains(got, title) != onlySMS {
 			t.Errorf("%s in %s: the notice %q has the wrong title for %v", path, b.Lang, got, want)
 		}
 		for _, name := range want {
-			if !strings.Contains(got, Say(explain.Lang(b.Lang), name)) || name == "sandbox.sms.command" && !strings.Contains(got, "amends inbox") {
+			if !strings.Contains(got, display.Say(explain.Lang(b.Lang), name)) || name == "sandbox.sms.command" && !strings.Contains(got, "amends inbox") {
 				t.Errorf("%s in %s: the notice %q lacks %s", path, b.Lang, got, name)
 			}
 		}
 	}
 	paths := []string{"/console/no-such-page"}
-	for _, p := range AllPages() {
-		paths = append(paths, "/console"+Sample.Replace(p.Path))
+	for _, p := range consoletest.AllPages() {
+		paths = append(paths, "/console"+consoletest.Sample.Replace(p.Path))
 	}
 	all, none := types.SandboxAll, types.SandboxNone
 	owner, stranger := s.BrowserAs(apitest.Owner), s.Browser()
@@ -93,7 +96,7 @@ func TestSandboxNotice(t *testing.T) {
 // The demo has a page with the codes, and the notice leads there.
 func TestSandboxNoticeInDemo(t *testing.T) {
 	t.Parallel()
-	got := sandboxBanner.FindString(NewSite(t).BrowserAs(apitest.Agent).Get("/console/more").HTML)
+	got := sandboxBanner.FindString(consoletest.NewSite(t).BrowserAs(apitest.Agent).Get("/console/more").HTML)
 	if !strings.Contains(got, `href="/demo/inbox"`) {
 		t.Errorf("the notice is %q", got)
 	}
@@ -103,14 +106,14 @@ func TestSandboxNoticeInDemo(t *testing.T) {
 func TestSimulatedPayoutIsMarked(t *testing.T) {
 	t.Parallel()
 	var live atomic.Bool
-	s := &FormSite{Site: NewSiteWith(t, func(o *api.Options) {
+	s := &consoletest.FormSite{Site: consoletest.NewSiteWith(t, func(o *api.Options) {
 		o.Sandbox = func(string) types.Sandbox {
 			if live.Load() {
 				return types.Sandbox{Payouts: types.SandboxNone}
 			}
 			return types.Sandbox{Payouts: types.SandboxAll}
 		}
-	}, func(*Options) {})}
+	}, func(*shell.Options) {})}
 	s.OpenShop()
 	no := s.Request("1.00", "PAID")
 	p, err := s.Owner().Payout(t.Context(), no)
@@ -118,15 +121,15 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 	zone, err := time.LoadLocation("Asia/Shanghai")
 	s.Must(nil, err)
 	report := "/report?month=" + p.RequestedAt.In(zone).Format("2006-01")
-	mark := ">" + English("sandbox.mark") + "</span>"
+	mark := ">" + consoletest.English("sandbox.mark") + "</span>"
 	for _, isLive := range []bool{false, true} {
 		live.Store(isLive)
-		for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: mark, report: English("report.simulated")} {
-			if got := strings.Contains(s.Session(apitest.Owner).Get(Root+path).HTML, want); got != isLive {
+		for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: mark, report: consoletest.English("report.simulated")} {
+			if got := strings.Contains(s.Session(apitest.Owner).Get(shell.Root+path).HTML, want); got != isLive {
 				t.Errorf("live %t: %s has %q: %t", isLive, path, want, got)
 			}
 		}
-		if got := strings.Contains(s.Session(apitest.Owner).Get(Root+"/records/"+no).HTML, English("payment.done")); got == isLive {
+		if got := strings.Contains(s.Session(apitest.Owner).Get(shell.Root+"/records/"+no).HTML, consoletest.English("payment.done")); got == isLive {
 			t.Errorf("live %t: the page says that the customer has the money: %t", isLive, got)
 		}
 	}
@@ -139,9 +142,9 @@ func TestSimulatedPayoutIsMarked(t *testing.T) {
 // Staff who read that the customer received nothing would pay again.
 func TestImportedPayoutIsNoTestPayout(t *testing.T) {
 	t.Parallel()
-	s := &FormSite{Site: NewSiteWith(t, func(o *api.Options) {
+	s := &consoletest.FormSite{Site: consoletest.NewSiteWith(t, func(o *api.Options) {
 		o.Sandbox = func(string) types.Sandbox { return types.Sandbox{Payouts: types.SandboxNone} }
-	}, func(*Options) {})}
+	}, func(*shell.Options) {})}
 	s.OpenShop()
 	ctx := t.Context()
 	s.Must(nil, s.Orders(ctx, "past"))
@@ -156,13 +159,13 @@ func TestImportedPayoutIsNoTestPayout(t *testing.T) {
 	s.Must(nil, err)
 
 	report := "/report?month=" + p.RequestedAt.In(zone).Format("2006-01")
-	mark := ">" + English("record.imported.mark") + "</span>"
+	mark := ">" + consoletest.English("record.imported.mark") + "</span>"
 	denials := []string{
-		">" + English("sandbox.mark") + "</span>", English("sandbox.payout"), English("report.simulated"),
-		English("payment.message.test", "message", ""),
+		">" + consoletest.English("sandbox.mark") + "</span>", consoletest.English("sandbox.payout"), consoletest.English("report.simulated"),
+		consoletest.English("payment.message.test", "message", ""),
 	}
-	for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: English("record.imported"), report: "1.23"} {
-		page := s.Session(apitest.Owner).Get(Root + path).HTML
+	for path, want := range map[string]string{"/pay": mark, "/records": mark, "/records/" + no: consoletest.English("record.imported"), report: "1.23"} {
+		page := s.Session(apitest.Owner).Get(shell.Root + path).HTML
 		if !strings.Contains(page, want) {
 			t.Errorf("%s lacks %q", path, want)
 		}

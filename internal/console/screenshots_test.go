@@ -13,6 +13,8 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/api/apitest"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
 // TestScreenshots writes every page in Simplified Chinese, at full length and both widths, into
@@ -25,7 +27,7 @@ func TestScreenshots(t *testing.T) {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	s := &FormSite{Site: NewSiteWith(t, nil, nil)}
+	s := &consoletest.FormSite{Site: consoletest.NewSiteWith(t, nil, nil)}
 	s.MakeBusy()
 	s.AddCase(s.Payouts[0])
 	approval := s.Ask(apitest.Agent, types.PayoutRequest{Money: apitest.CNY("120.00"), Reason: "quality", OrderNo: "order-0", InternalNote: "杯盖破损，已核对照片"})
@@ -40,14 +42,14 @@ func TestScreenshots(t *testing.T) {
 		{"pay-error", "agent", "/pay?order=none"},
 		{"payment-code", "agent", "/records/" + s.Payouts[3]},
 		{"payment-approval", "owner", "/records/" + approval.PayoutNo},
-		{"batch-pending", "agent", strings.TrimPrefix(s.Batches[0], Root)},
+		{"batch-pending", "agent", strings.TrimPrefix(s.Batches[0], shell.Root)},
 	}
 	roles := []string{"owner", "platform", "agent", "auditor"}
-	for _, p := range AllPages() {
-		role := roles[slices.IndexFunc(roles, func(role string) bool { return SeenBy(role, &p) })]
-		screens = append(screens, screen{p.Name, role, strings.ReplaceAll(Sample.Replace(p.Path), SamplePayout, s.Payouts[0]) + "?merchant=m1"})
+	for _, p := range consoletest.AllPages() {
+		role := roles[slices.IndexFunc(roles, func(role string) bool { return consoletest.SeenBy(role, &p) })]
+		screens = append(screens, screen{p.Name, role, strings.ReplaceAll(consoletest.Sample.Replace(p.Path), consoletest.SamplePayout, s.Payouts[0]) + "?merchant=m1"})
 	}
-	b, role := NewChrome(t, s.Site).Tab(Look{Width: Phone, Lang: "zh-Hans", Dark: false, Script: true}), ""
+	b, role := consoletest.NewChrome(t, s.Site).Tab(consoletest.Look{Width: consoletest.Phone, Lang: "zh-Hans", Dark: false, Script: true}), ""
 	for _, one := range screens {
 		t.Run(one.name, func(t *testing.T) {
 			b.T = t
@@ -55,12 +57,12 @@ func TestScreenshots(t *testing.T) {
 				role = one.as
 				b.As(role)
 			}
-			b.Open(Root + one.address)
-			for _, width := range []int64{Phone, Desk} {
-				b.Turn(Look{Width: width, Lang: "zh-Hans", Dark: false, Script: true})
+			b.Open(shell.Root + one.address)
+			for _, width := range []int64{consoletest.Phone, consoletest.Desk} {
+				b.Turn(consoletest.Look{Width: width, Lang: "zh-Hans", Dark: false, Script: true})
 				b.Fits(one.name)
-				height := Ask[int64](b, `document.documentElement.scrollHeight`)
-				Emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1, Mobile: width == Phone})
+				height := consoletest.Ask[int64](b, `document.documentElement.scrollHeight`)
+				consoletest.Emulate(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1, Mobile: width == consoletest.Phone})
 				b.Picture(fmt.Sprintf("%s-%d", one.name, width))
 			}
 		})

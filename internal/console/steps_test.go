@@ -12,61 +12,22 @@ import (
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/internal/api/apitest"
 	"github.com/amends-ledger/amends/internal/clock/clocktest"
+	"github.com/amends-ledger/amends/internal/console/htmlform"
+	"github.com/amends-ledger/amends/internal/console/parts"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
-// Address is where Back or Reload leads.
-func (s Shown) Address() string {
-	u, _ := url.Parse(s.At) // the client has used it
-	if s.Step != "" {
-		u.RawQuery = strings.TrimPrefix(u.RawQuery+"&"+StepParameter+"="+s.Step, "&")
-	}
-	return u.RequestURI()
-}
-
-func cookies(b *Browser) []*http.Cookie {
-	u, _ := url.Parse(b.S.URL + Root) // the client has used it
+func cookies(b *consoletest.Browser) []*http.Cookie {
+	u, _ := url.Parse(b.S.URL + shell.Root) // the client has used it
 	return b.Jar.Cookies(u)
 }
 
-// WantStep fails unless a page was loaded by GET, and is the same form when it is loaded again.
-func (b *Browser) WantStep(t *testing.T, page Shown, texts ...string) Shown {
-	t.Helper()
-	again := b.Get(page.Address())
-	if page.Method != http.MethodGet || again.Status != page.Status || again.Header.Get("Cache-Control") != "no-store" {
-		t.Errorf("%s %s has status %d, then %d with %q", page.Method, page.Address(), page.Status, again.Status, again.Header.Get("Cache-Control"))
-	}
-	if first, second := formKey(t, page), formKey(t, again); first != second {
-		t.Errorf("%s has the key %q, then %q", page.Address(), first, second)
-	}
-	page.Has(t, texts...)
-	again.Has(t, texts...)
-	return again
-}
-
-func formKey(t *testing.T, page Shown) string {
-	t.Helper()
-	return Attribute(ReadDocument(t, page).Find("name", "key"), "value")
-}
-
-// CountPayouts counts an order's payouts.
-func (s *Site) CountPayouts(order string) int {
-	page, err := s.As(apitest.Owner).Merchant("m1").PayoutsPage(s.T.Context(), client.PayoutFilter{OrderNo: order}, client.Page{Limit: 10})
-	if err != nil {
-		s.T.Fatal(err)
-	}
-	return len(page.Payouts)
-}
-
 // newCoveredShop has amy's browser covered by a code, so that her payouts get the confirmation page.
-func newCoveredShop(t *testing.T) *ClearingSite {
-	s := NewClearingSite(t)
+func newCoveredShop(t *testing.T) *consoletest.ClearingSite {
+	s := consoletest.NewClearingSite(t)
 	s.EnterCode(s.Amy, s.Ask(s.Amy, "1"))
 	return s
-}
-
-// AskFor submits Pay for an order.
-func (b *Browser) AskFor(order, amount string, more ...string) Shown {
-	return b.PressOn(b.Get(Root+"/pay?order="+order), "ask", append(more, "amount", amount, "reason", "shipping")...)
 }
 
 func TestTwoTabsConfirmTheirOwnPayoutsOnce(t *testing.T) {
@@ -80,18 +41,18 @@ func TestTwoTabsConfirmTheirOwnPayoutsOnce(t *testing.T) {
 	paid := s.Amy.Confirmed(first)
 	s.Amy.WantStep(t, second, "¥9.00", `name="confirmation"`)
 	s.Amy.Get(first.Address()).Lacks(t, `name="confirmation"`)
-	if again := s.Amy.Confirmed(first); PayoutAt(again) != PayoutAt(paid) || s.CountPayouts("o1") != 1 {
+	if again := s.Amy.Confirmed(first); consoletest.PayoutAt(again) != consoletest.PayoutAt(paid) || s.CountPayouts("o1") != 1 {
 		t.Errorf("confirming twice leads to %s and %s", paid.At, again.At)
 	}
-	s.AwaitStatus(PayoutAt(s.Amy.Confirmed(second)), "PAID")
+	s.AwaitStatus(consoletest.PayoutAt(s.Amy.Confirmed(second)), "PAID")
 }
 
 func TestErrorsAndPreviewsAreSteps(t *testing.T) {
 	t.Parallel()
-	s := NewFormSite(t, OpenShop)
+	s := consoletest.NewFormSite(t, consoletest.OpenShop)
 	b := s.Session(apitest.Owner)
 	b.WantStep(t, b.AskFor("o1", "much", "internal_note", "late parcel"), `id="e-amount"`, `value="late parcel"`)
-	b.WantStep(t, b.Post(Root+"/several", "do", "judge", "table", "order_no\tamount\treason\no2\t6.66\tquality\n"), "¥6.66", `value="ask"`)
+	b.WantStep(t, b.Post(shell.Root+"/several", "do", "judge", "table", "order_no\tamount\treason\no2\t6.66\tquality\n"), "¥6.66", `value="ask"`)
 	b.WantStep(t, b.ChooseBatch("order_no,amount,reason\no2,5.55,quality\n"), "¥5.55", `value="ask"`)
 
 	code := b.AskFor("o1", "18")
@@ -106,32 +67,32 @@ func TestErrorsAndPreviewsAreSteps(t *testing.T) {
 
 func TestStepHidesTheTypedAccount(t *testing.T) {
 	t.Parallel()
-	s := NewTypingShop(t)
+	s := consoletest.NewTypingShop(t)
 	s.AddOrderWithoutAccount("7001", "lily")
-	page := s.Amy.AskFor("7001", "8", "payee", FirstCard, "payee_name", "林梅")
-	if page.Method != http.MethodGet || strings.Contains(page.Address(), FirstCard[8:]) {
+	page := s.Amy.AskFor("7001", "8", "payee", consoletest.FirstCard, "payee_name", "林梅")
+	if page.Method != http.MethodGet || strings.Contains(page.Address(), consoletest.FirstCard[8:]) {
 		t.Errorf("%s %s", page.Method, page.Address())
 	}
-	s.Amy.Get(page.Address()).Has(t, InFours(FirstCard))
-	s.Amy.Get(page.At).Lacks(t, InFours(FirstCard))
-	s.Amy.Get(Root+"/todo?"+StepParameter+"="+page.Step).Lacks(t, InFours(FirstCard))
+	s.Amy.Get(page.Address()).Has(t, parts.InFours(consoletest.FirstCard))
+	s.Amy.Get(page.At).Lacks(t, parts.InFours(consoletest.FirstCard))
+	s.Amy.Get(shell.Root+"/todo?"+shell.StepParameter+"="+page.Step).Lacks(t, parts.InFours(consoletest.FirstCard))
 
 	// Another login of the same person cannot open it, even with the cookie.
 	other := s.LogIn("amy")
-	at, _ := url.Parse(s.URL + Root)
+	at, _ := url.Parse(s.URL + shell.Root)
 	for _, k := range cookies(s.Amy) {
-		if raw, _ := base64.RawURLEncoding.DecodeString(k.Value); strings.Contains(k.Value+string(raw), FirstCard) {
+		if raw, _ := base64.RawURLEncoding.DecodeString(k.Value); strings.Contains(k.Value+string(raw), consoletest.FirstCard) {
 			t.Errorf("%s has the account", k.Name)
 		}
-		if strings.HasPrefix(k.Name, StepCookie) {
-			other.Jar.SetCookies(at, []*http.Cookie{{Name: k.Name, Value: k.Value, Path: Root}})
+		if strings.HasPrefix(k.Name, shell.StepCookie) {
+			other.Jar.SetCookies(at, []*http.Cookie{{Name: k.Name, Value: k.Value, Path: shell.Root}})
 		}
 	}
-	other.Get(page.Address()).Lacks(t, InFours(FirstCard))
+	other.Get(page.Address()).Lacks(t, parts.InFours(consoletest.FirstCard))
 
-	s.Amy.Post(Root + "/logout")
+	s.Amy.Post(shell.Root + "/logout")
 	for _, k := range cookies(s.Amy) {
-		if strings.HasPrefix(k.Name, StepCookie) {
+		if strings.HasPrefix(k.Name, shell.StepCookie) {
 			t.Errorf("%s outlasts the login", k.Name)
 		}
 	}
@@ -139,11 +100,11 @@ func TestStepHidesTheTypedAccount(t *testing.T) {
 
 func TestStepsExpireAndStaySmall(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	b := s.BrowserAs(apitest.Agent)
-	var last Shown
+	var last consoletest.Shown
 	for i := range 20 {
-		last = b.Post(Root+"/pay?order=o1", "key", client.NewKey(), "do", "ask", "order", "o1", "amount", fmt.Sprint("much", i))
+		last = b.Post(shell.Root+"/pay?order=o1", "key", client.NewKey(), "do", "ask", "order", "o1", "amount", fmt.Sprint("much", i))
 	}
 	size := 0
 	for _, k := range cookies(b) {
@@ -154,7 +115,7 @@ func TestStepsExpireAndStaySmall(t *testing.T) {
 	}
 	b.WantStep(t, last, "much19")
 	for _, c := range s.Consoles {
-		c.Now = func() time.Time { return clocktest.Now().Add(StepLife + time.Minute) }
+		c.Now = func() time.Time { return clocktest.Now().Add(shell.StepLife + time.Minute) }
 	}
 	late := b.Get(last.Address())
 	late.Has(t, `name="amount"`)
@@ -163,21 +124,21 @@ func TestStepsExpireAndStaySmall(t *testing.T) {
 
 func TestExpiredLoginReturnsToTheOrder(t *testing.T) {
 	t.Parallel()
-	s := NewFormSite(t, OpenShop)
-	unpaid, over := English("login.unpaid"), English("login.over.detail")
-	waiting := PayoutAddress(s.Request("30.00", "AWAITING_SMS"))
-	for name, expired := range map[string]func() *Browser{"dropped": s.Browser, "refused": func() *Browser { return s.Session("nobody") }} {
+	s := consoletest.NewFormSite(t, consoletest.OpenShop)
+	unpaid, over := consoletest.English("login.unpaid"), consoletest.English("login.over.detail")
+	waiting := shell.PayoutAddress(s.Request("30.00", "AWAITING_SMS"))
+	for name, expired := range map[string]func() *consoletest.Browser{"dropped": s.Browser, "refused": func() *consoletest.Browser { return s.Session("nobody") }} {
 		for _, c := range []struct {
-			page       Shown
+			page       consoletest.Shown
 			says, back string
 		}{
-			{expired().Post(Root+"/pay", "do", "ask", "order", "o2", "amount", "8", "payee", FirstCard), unpaid, Root + "/pay?order=o2"},
+			{expired().Post(shell.Root+"/pay", "do", "ask", "order", "o2", "amount", "8", "payee", consoletest.FirstCard), unpaid, shell.Root + "/pay?order=o2"},
 			{expired().Post(waiting, "do", "confirm", "code", "123456"), unpaid, waiting},
-			{expired().Post(Root+"/step-up", GoOnField, waiting, "do", "approve"), unpaid, waiting},
+			{expired().Post(shell.Root+"/step-up", shell.GoOnField, waiting, "do", "approve"), unpaid, waiting},
 			{expired().Post(waiting, "do", "cancel"), over, waiting}, // it may still be paid
 		} {
 			c.page.Has(t, c.says)
-			if to := Attribute(ReadDocument(t, c.page).Find("name", "to"), "value"); to != c.back {
+			if to := htmlform.Attribute(consoletest.ReadDocument(t, c.page).Find("name", "to"), "value"); to != c.back {
 				t.Errorf("%s: the login returns to %q, want %q", name, to, c.back)
 			}
 		}

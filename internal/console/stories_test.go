@@ -9,72 +9,14 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/amends-ledger/amends/internal/api/apitest"
-	"github.com/amends-ledger/amends/internal/dev/test/poll"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
-
-// Sees waits until a text is on the page.
-func (b *Tab) Sees(text string) {
-	b.T.Helper()
-	b.Await(text, func() bool { return strings.Contains(Ask[string](b, `document.body.innerText`), text) })
-}
-
-// Has waits until something is on the page. It comes by itself where there is a script;
-// without one people press the button for a reload.
-func (b *Tab) Has(selector string) {
-	b.T.Helper()
-	b.Await(selector, func() bool {
-		there := Ask[bool](b, `!!document.querySelector('`+selector+`')`)
-		if !there && !b.Look.Script {
-			b.Run(chromedp.Reload())
-		}
-		return there
-	})
-}
-
-// Await waits for a condition, and logs the page if it never holds.
-func (b *Tab) Await(what string, there func() bool) {
-	b.T.Helper()
-	came := false
-	defer func() {
-		if !came {
-			b.Picture("failed")
-			b.T.Logf("the page shows\n%s", Ask[string](b, `document.body.innerText`))
-		}
-	}()
-	poll.Until(b.T, what, there)
-	came = true
-}
-
-// Choose clicks something that leads nowhere.
-func (b *Tab) Choose(selector string) {
-	b.T.Helper()
-	b.AwaitVisible(selector)
-	b.Run(Click(selector))
-}
-
-// PayoutNo is the one whose page is open.
-func (b *Tab) PayoutNo() string {
-	b.T.Helper()
-	at := Ask[string](b, `location.pathname`)
-	return at[strings.LastIndex(at, "/")+1:]
-}
-
-// Confirm reads the code of a payout and hands it in.
-func (b *Tab) Confirm(payout string) {
-	b.T.Helper()
-	code, err := b.s.Code(b, payout)
-	if err != nil {
-		b.T.Fatal(err)
-	}
-	b.Fill("code", code)
-	b.Press(`button[value="confirm"]`)
-}
 
 // An agent comes from the shop's order page, pays, types the code, and sees that it was
 // paid.
 func TestStoryPay(t *testing.T) {
-	c := NewChrome(t, NewSite(t))
-	for order, l := range map[string]Look{"o1": {Width: Desk, Lang: "en", Dark: false, Script: true}, "o2": {Width: Phone, Lang: "zh-Hans", Dark: true, Script: false}} {
+	c := consoletest.NewChrome(t, consoletest.NewSite(t))
+	for order, l := range map[string]consoletest.Look{"o1": {Width: consoletest.Desk, Lang: "en", Dark: false, Script: true}, "o2": {Width: consoletest.Phone, Lang: "zh-Hans", Dark: true, Script: false}} {
 		b := c.Tab(l)
 		b.LogIn(apitest.Agent)
 		b.Open("/console/pay?order=" + order + "&entry=order_detail")
@@ -99,9 +41,9 @@ func TestStoryApproval(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	c := NewChrome(t, NewSite(t))
+	c := consoletest.NewChrome(t, consoletest.NewSite(t))
 	for order, script := range map[string]bool{"o1": true, "o2": false} {
-		amy, boss := c.Tab(Look{Width: Phone, Lang: "zh-Hant", Dark: script, Script: script}), c.Tab(Look{Width: Desk, Lang: "zh-Hans", Dark: !script, Script: script})
+		amy, boss := c.Tab(consoletest.Look{Width: consoletest.Phone, Lang: "zh-Hant", Dark: script, Script: script}), c.Tab(consoletest.Look{Width: consoletest.Desk, Lang: "zh-Hans", Dark: !script, Script: script})
 		amy.As("agent")
 		boss.As("owner")
 		boss.Open("/console/todo")
@@ -135,8 +77,8 @@ func TestStoryApproval(t *testing.T) {
 // An amount above several limits gets one line beside its field, about the limit that refuses
 // it, and the form keeps what was typed.
 func TestStoryRefused(t *testing.T) {
-	c := NewChrome(t, NewSite(t))
-	for _, l := range []Look{{Width: Desk, Lang: "zh-Hans", Dark: true, Script: true}, {Width: Phone, Lang: "en", Dark: false, Script: false}} {
+	c := consoletest.NewChrome(t, consoletest.NewSite(t))
+	for _, l := range []consoletest.Look{{Width: consoletest.Desk, Lang: "zh-Hans", Dark: true, Script: true}, {Width: consoletest.Phone, Lang: "en", Dark: false, Script: false}} {
 		b := c.Tab(l)
 		b.As("agent")
 		b.Open("/console/pay?order=o1")
@@ -145,13 +87,13 @@ func TestStoryRefused(t *testing.T) {
 		if !l.Script {
 			b.Press(`button[value="check"]`)
 		}
-		b.Await("the judgement", func() bool { return Ask[bool](b, `!!document.querySelector('.judged.no')`) })
+		b.Await("the judgement", func() bool { return consoletest.Ask[bool](b, `!!document.querySelector('.judged.no')`) })
 		b.Press(`button[value="ask"]`)
 		b.Sound("story-refused")
-		if got := Ask[[]string](b, `[...document.querySelectorAll('.problem, .field:has([name=amount]) .error')].map((e) => e.innerText)`); len(got) != 1 || !strings.Contains(got[0], "300.00") {
+		if got := consoletest.Ask[[]string](b, `[...document.querySelectorAll('.problem, .field:has([name=amount]) .error')].map((e) => e.innerText)`); len(got) != 1 || !strings.Contains(got[0], "300.00") {
 			t.Errorf("the errors are %q, want one about the order's 300.00", got)
 		}
-		if got := Ask[string](b, `document.querySelector('[name=amount]').value`); got != "1,234.50" {
+		if got := consoletest.Ask[string](b, `document.querySelector('[name=amount]').value`); got != "1,234.50" {
 			t.Errorf("the form has %q", got)
 		}
 	}
@@ -163,9 +105,9 @@ func TestStorySeveral(t *testing.T) {
 	if testing.Short() {
 		t.Skip("long: drives a browser")
 	}
-	s := NewSite(t)
-	c := NewChrome(t, s)
-	for first, l := range map[string]Look{"a": {Width: Desk, Lang: "en", Dark: false, Script: true}, "b": {Width: Phone, Lang: "zh-Hant", Dark: true, Script: false}} {
+	s := consoletest.NewSite(t)
+	c := consoletest.NewChrome(t, s)
+	for first, l := range map[string]consoletest.Look{"a": {Width: consoletest.Desk, Lang: "en", Dark: false, Script: true}, "b": {Width: consoletest.Phone, Lang: "zh-Hant", Dark: true, Script: false}} {
 		table := "订单号,金额,打款原因\n"
 		for i := range 10 {
 			no := first + string(rune('0'+i))
@@ -180,18 +122,18 @@ func TestStorySeveral(t *testing.T) {
 		b.Fill("table", table+"none,3.00,other\n")
 		b.Press(`button[value="judge"]`)
 		b.Sound("story-several-1-judged")
-		if bad := Ask[int](b, `document.querySelectorAll('tbody .badge.good').length`); bad != 10 {
+		if bad := consoletest.Ask[int](b, `document.querySelectorAll('tbody .badge.good').length`); bad != 10 {
 			t.Errorf("%d rows would be paid", bad)
 		}
 		b.Press(`button[value="ask"]`)
 		b.Sound("story-several-2-code")
-		b.Confirm(Ask[string](b, `document.querySelector('[name=payout]').value`))
+		b.Confirm(consoletest.Ask[string](b, `document.querySelector('[name=payout]').value`))
 		b.Has("tbody tr:last-child .badge.good")
 		b.Await("all ten", func() bool {
 			if !l.Script {
 				b.Run(chromedp.Reload())
 			}
-			return strings.Contains(Ask[string](b, `document.body.innerText`), "10 / 10")
+			return strings.Contains(consoletest.Ask[string](b, `document.body.innerText`), "10 / 10")
 		})
 		b.Sound("story-several-3-paid")
 	}

@@ -3,79 +3,61 @@ package console
 import (
 	"encoding/csv"
 	"net/http"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/amends-ledger/amends/api/types"
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/apitest"
-	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/console/display"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 	"github.com/amends-ledger/amends/internal/report/export"
 	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// What tests of translations compare with.
-var (
-	Chinese = []explain.Lang{explain.Simplified, explain.Traditional}
-	// EnglishPhrase matches two lowercase words in a row, which no key, code or example has.
-	EnglishPhrase = regexp.MustCompile(`\b[a-z]{2,} [a-z]{2,}\b`)
-)
-
-// ErrorsOn is the text of the error messages on a page.
-func ErrorsOn(t *testing.T, page Shown) string {
-	t.Helper()
-	var b strings.Builder
-	for n := range ReadDocument(t, page).Root.Descendants() {
-		if class := strings.Fields(Attribute(n, "class")); slices.Contains(class, "problem") || slices.Contains(class, "mistakes") || slices.Contains(class, "error") || slices.Contains(class, "no") {
-			b.WriteString(TextOf(n))
-		}
-	}
-	return b.String()
-}
-
 // Input that only the API or a parser rejects is explained in the language of the page.
 func TestValidationErrorsAreTranslated(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	owner, platform := s.BrowserAs(apitest.Owner), s.BrowserAs(apitest.Platform)
-	pay := func(pairs ...string) Shown {
-		return owner.Post(Root+"/pay", append([]string{"key", "k", "do", "check", "order", "o1", "amount", "1.00", "reason", "shipping"}, pairs...)...)
+	pay := func(pairs ...string) consoletest.Shown {
+		return owner.Post(shell.Root+"/pay", append([]string{"key", "k", "do", "check", "order", "o1", "amount", "1.00", "reason", "shipping"}, pairs...)...)
 	}
-	profile := func(zone string) Shown {
-		return platform.Post(Root+"/platform/merchants/m1", "key", "k", "do", "profile", "zone", zone, "currency", "CNY", "policy", "standard")
+	profile := func(zone string) consoletest.Shown {
+		return platform.Post(shell.Root+"/platform/merchants/m1", "key", "k", "do", "profile", "zone", zone, "currency", "CNY", "policy", "standard")
 	}
-	draft := func(lines string) Shown {
-		return platform.Post(Root+"/platform/policies", "key", "k", "do", "check", "document", "name: a\ncurrency: CNY\n"+lines)
+	draft := func(lines string) consoletest.Shown {
+		return platform.Post(shell.Root+"/platform/policies", "key", "k", "do", "check", "document", "name: a\ncurrency: CNY\n"+lines)
 	}
-	batch := func(table string) Shown { return owner.Post(Root+"/several", "do", "judge", "table", table) }
-	for _, lang := range Chinese {
+	batch := func(table string) consoletest.Shown {
+		return owner.Post(shell.Root+"/several", "do", "judge", "table", table)
+	}
+	for _, lang := range consoletest.Chinese {
 		owner.Lang, platform.Lang = string(lang), string(lang)
 		for name, c := range map[string]struct {
-			page Shown
+			page consoletest.Shown
 			want string
 		}{
-			"payee":      {pay("payee_kind", "bank", "payee", "x"), Say(lang, "pay.payee.wrong.bank")},
-			"long note":  {pay("buyer_note", strings.Repeat("长", 300)), Say(lang, "problem.wrong.field", "field", Say(lang, "column.buyer_note"))},
-			"phone":      {owner.Post(Root+"/team", "key", "k", "do", "phone", "phone", "abc"), Say(lang, "problem.field.phone")},
-			"time zone":  {profile("Mars/Olympus"), Say(lang, "problem.field.zone")},
-			"month":      {owner.Get(Root + "/wallet?month=2026-13"), Say(lang, "problem.field.month")},
-			"cursor":     {owner.Get(Root + "/records?cursor=x"), Say(lang, "problem.stale")},
-			"amount":     {draft("amount_max: 200\n"), Say(lang, "policy.expected.amount")},
-			"range":      {draft("sms_digits: 3\n"), Say(lang, "policy.expected.count", "least", 4, "most", 10)},
-			"policy key": {draft("amount_mix: 1\n"), Say(lang, "policy.invalid.line", "line", 3)},
-			"column":     {batch("order_no,reason\no1,shipping\n"), Say(lang, "upload.fault.column.missing", "field", Say(lang, "several.field.amount"))},
+			"payee":      {pay("payee_kind", "bank", "payee", "x"), display.Say(lang, "pay.payee.wrong.bank")},
+			"long note":  {pay("buyer_note", strings.Repeat("长", 300)), display.Say(lang, "problem.wrong.field", "field", display.Say(lang, "column.buyer_note"))},
+			"phone":      {owner.Post(shell.Root+"/team", "key", "k", "do", "phone", "phone", "abc"), display.Say(lang, "problem.field.phone")},
+			"time zone":  {profile("Mars/Olympus"), display.Say(lang, "problem.field.zone")},
+			"month":      {owner.Get(shell.Root + "/wallet?month=2026-13"), display.Say(lang, "problem.field.month")},
+			"cursor":     {owner.Get(shell.Root + "/records?cursor=x"), display.Say(lang, "problem.stale")},
+			"amount":     {draft("amount_max: 200\n"), display.Say(lang, "policy.expected.amount")},
+			"range":      {draft("sms_digits: 3\n"), display.Say(lang, "policy.expected.count", "least", 4, "most", 10)},
+			"policy key": {draft("amount_mix: 1\n"), display.Say(lang, "policy.invalid.line", "line", 3)},
+			"column":     {batch("order_no,reason\no1,shipping\n"), display.Say(lang, "upload.fault.column.missing", "field", display.Say(lang, "several.field.amount"))},
 		} {
-			if got := ErrorsOn(t, c.page); !strings.Contains(got, c.want) || EnglishPhrase.MatchString(got) {
+			if got := consoletest.ErrorsOn(t, c.page); !strings.Contains(got, c.want) || consoletest.EnglishPhrase.MatchString(got) {
 				t.Errorf("%s, %s: the page says %q, want %q and no English", lang, name, got, c.want)
 			}
 		}
-		batch("order_no,amount,reason,payee\no1,1.00,shipping,622202666\n").Has(t, Say(lang, "several.account"))
+		batch("order_no,amount,reason,payee\no1,1.00,shipping,622202666\n").Has(t, display.Say(lang, "several.account"))
 	}
 	owner.Lang = string(explain.English)
-	if got := ErrorsOn(t, pay("payee", "622202666")); !EnglishPhrase.MatchString(got) {
+	if got := consoletest.ErrorsOn(t, pay("payee", "622202666")); !consoletest.EnglishPhrase.MatchString(got) {
 		t.Errorf("the test does not recognize English: %q", got)
 	}
 }
@@ -87,28 +69,11 @@ func TestAPIMessagesStayOffChinesePages(t *testing.T) {
 	for status := http.StatusBadRequest; status <= http.StatusNetworkAuthenticationRequired; status++ {
 		for _, errs := range [][]types.Mistake{nil, {{Message: quoted}}, {{Location: "body.new_field", Message: quoted}, {Location: "body.phone", Message: quoted}}} {
 			p := &types.Problem{Status: status, Code: "NEW_CODE", Title: quoted, Detail: quoted, Why: quoted, Hint: quoted, Errors: errs}
-			for _, lang := range Chinese {
-				box := (&Visit{Lang: lang}).Problem(p)
-				if box.Detail == "" || len(box.Notes) > 0 || EnglishPhrase.MatchString(box.Title+box.Detail) {
+			for _, lang := range consoletest.Chinese {
+				box := (&shell.Visit{Lang: lang}).Problem(p)
+				if box.Detail == "" || len(box.Notes) > 0 || consoletest.EnglishPhrase.MatchString(box.Title+box.Detail) {
 					t.Fatalf("%s, status %d: %+v", lang, status, box)
 				}
-			}
-		}
-	}
-}
-
-// An invalid value of any policy key is explained by what that key accepts.
-func TestPolicyErrorsAreTranslated(t *testing.T) {
-	t.Parallel()
-	for _, k := range policy.Keys() {
-		_, _, mistakes := policy.Parse("", []byte("name: a\ncurrency: CNY\n"+k.Name+": [[]]\n"))
-		if len(mistakes) == 0 {
-			t.Fatalf("%s accepts a nested list", k.Name)
-		}
-		for _, lang := range Chinese {
-			got := policyError((&Visit{Lang: lang}), mistakes[0])
-			if !strings.Contains(got, k.Name) || strings.Contains(got, "policy.expected") || EnglishPhrase.MatchString(got) {
-				t.Errorf("%s: %s became %q", lang, mistakes[0], got)
 			}
 		}
 	}
@@ -117,10 +82,10 @@ func TestPolicyErrorsAreTranslated(t *testing.T) {
 // Every hint that names a command is replaced by a whole sentence of the console's own.
 func TestHintsAreNotCLIHints(t *testing.T) {
 	t.Parallel()
-	c, replaced := &Console{Pages: Table()}, 0
+	c, replaced := &shell.Console{Pages: shell.Table()}, 0
 	for _, name := range texts.In("en").Names() {
 		variant, isHint := strings.CutSuffix(strings.TrimPrefix(name, "refusal."), ".try")
-		if !isHint || !strings.HasPrefix(name, "refusal.") || !strings.Contains(Message(name), "{do:") {
+		if !isHint || !strings.HasPrefix(name, "refusal.") || !strings.Contains(consoletest.Message(name), "{do:") {
 			continue
 		}
 		replaced++
@@ -128,9 +93,9 @@ func TestHintsAreNotCLIHints(t *testing.T) {
 		for _, lang := range explain.Langs() {
 			words := texts.In(string(lang))
 			hint, _ := words.Text(name)
-			hint = words.Fill(hint, func(string) string { return CommandStart + "x" })
-			steps := (&Visit{Console: c, Lang: lang}).Advice(&types.Failure{Rule: rule, Name: limit, Try: hint})
-			if len(steps) != 1 || steps[0].Text != Say(lang, "advice."+variant) && steps[0].Text != Say(lang, "advice."+rule) {
+			hint = words.Fill(hint, func(string) string { return shell.CommandStart + "x" })
+			steps := (&shell.Visit{Console: c, Lang: lang}).Advice(&types.Failure{Rule: rule, Name: limit, Try: hint})
+			if len(steps) != 1 || steps[0].Text != display.Say(lang, "advice."+variant) && steps[0].Text != display.Say(lang, "advice."+rule) {
 				t.Errorf("%s in %s: %+v", variant, lang, steps)
 			} else if text := steps[0].Text; !strings.HasSuffix(text, ".") && !strings.HasSuffix(text, "。") || strings.ContainsAny(text, ":：{") {
 				t.Errorf("%s in %s is not a sentence: %q", variant, lang, text)
@@ -139,43 +104,6 @@ func TestHintsAreNotCLIHints(t *testing.T) {
 	}
 	if replaced < 50 {
 		t.Errorf("only %d hints name a command: the test does not see them", replaced)
-	}
-}
-
-// A hint links only to pages that the user may open.
-func TestHintLinks(t *testing.T) {
-	t.Parallel()
-	f := domain.Failure{Rule: domain.RuleQuotaMissing, Name: "amy"}
-	refused := &types.Failure{Rule: string(f.Rule), Try: explain.Failure(explain.English, f, explain.Context{Merchant: "m1"}).Try}
-	v := &Visit{Console: &Console{Pages: Table()}, Lang: explain.English}
-	if steps := v.Advice(refused); len(steps) != 1 {
-		t.Errorf("without access: %+v", steps)
-	}
-	v.Caller.Operations = AgentPage.Needs
-	if steps := v.Advice(refused); len(steps) != 2 || steps[1].Href != Root+"/team/amy" {
-		t.Errorf("with access: %+v", steps)
-	}
-}
-
-// The console has no flags, so no error in an uploaded file may name one.
-func TestFileErrorsNameNoFlags(t *testing.T) {
-	t.Parallel()
-	for _, name := range texts.In("en").Names() {
-		kind, _, _ := strings.Cut(name, ".")
-		if !slices.Contains([]string{"fault", "order", "orders", "currency", "passed", "bill"}, kind) {
-			continue
-		}
-		shown := slices.DeleteFunc([]string{"upload." + name, "several." + name}, func(name string) bool { return !HasText(name) })
-		if len(shown) == 0 {
-			shown = []string{name}
-		}
-		for _, name := range shown {
-			for _, lang := range explain.Langs() {
-				if text, _ := texts.In(string(lang)).Text(name); strings.Contains(text, "--") || strings.Contains(text, CommandStart) {
-					t.Errorf("%s in %s: %s", name, lang, text)
-				}
-			}
-		}
 	}
 }
 
@@ -199,34 +127,34 @@ func firstRecord(t *testing.T, file string) map[string]string {
 // Chinese downloads have labels. English ones, and exports that set only a language, keep the codes.
 func TestExportValuesAreTranslated(t *testing.T) {
 	t.Parallel()
-	s := NewSite(t)
+	s := consoletest.NewSite(t)
 	s.Refuse("o2")
 	owner := s.BrowserAs(apitest.Owner)
 	download := func(what string) map[string]string {
-		return firstRecord(t, owner.Post(Root+"/exports", "what", what, "format", "csv").HTML)
+		return firstRecord(t, owner.Post(shell.Root+"/exports", "what", what, "format", "csv").HTML)
 	}
 	codes := download("payouts")
 	if codes["status"] != "REFUSED" || codes["requested_by"] != "agent/amy" {
 		t.Fatalf("in English: %v", codes)
 	}
 	m := s.As(apitest.Owner).Merchant("m1")
-	for _, lang := range Chinese {
+	for _, lang := range consoletest.Chinese {
 		owner.Lang = string(lang)
 		header := export.Headers(string(lang))
 		labels := download("payouts")
 		for heading, want := range map[string]string{
-			header("status"):                      Say(lang, "label.state.REFUSED"),
-			header("failure_code"):                Say(lang, "refusal."+codes["failure_code"]),
-			header("entry"):                       Say(lang, "label.entry."+codes["entry"]),
-			header("requested_by"):                Say(lang, "label.role.agent") + " amy",
-			header("amount"):                      codes["amount"],
-			Say(lang, "header.translated.reason"): Say(lang, "label.reason."+codes["reason"]),
+			header("status"):       display.Say(lang, "label.state.REFUSED"),
+			header("failure_code"): display.Say(lang, "refusal."+codes["failure_code"]),
+			header("entry"):        display.Say(lang, "label.entry."+codes["entry"]),
+			header("requested_by"): display.Say(lang, "label.role.agent") + " amy",
+			header("amount"):       codes["amount"],
+			display.Say(lang, "header.translated.reason"): display.Say(lang, "label.reason."+codes["reason"]),
 		} {
 			if labels[heading] != want {
 				t.Errorf("%s: %s is %q, want %q", lang, heading, labels[heading], want)
 			}
 		}
-		if got := download("wallet")[header("kind")]; got != Say(lang, "label.wallet_entry.credit") {
+		if got := download("wallet")[header("kind")]; got != display.Say(lang, "label.wallet_entry.credit") {
 			t.Errorf("%s: the first wallet entry is %q", lang, got)
 		}
 

@@ -12,7 +12,7 @@ import (
 	"github.com/amends-ledger/amends/internal/auth/identity"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/config/datadir"
-	"github.com/amends-ledger/amends/internal/console"
+	"github.com/amends-ledger/amends/internal/console/shell"
 	"github.com/amends-ledger/amends/internal/node"
 )
 
@@ -87,8 +87,8 @@ func WriteLogins(ctx context.Context, h datadir.Home, by clock.Clock) error {
 
 // Pages are who can log in with one click, in the demo and on this machine alone, and which
 // order can be paid for next.
-func Pages(h datadir.Home, m *node.Node) *console.Demo {
-	demo := &console.Demo{
+func Pages(h datadir.Home, m *node.Node) *shell.Demo {
+	demo := &shell.Demo{
 		Inbox: InboxPath, Sample: Shop,
 		Local: func(r *http.Request) bool { return local(r.RemoteAddr) && localName(r.Host) },
 		Order: func(ctx context.Context, merchant string) string {
@@ -100,7 +100,7 @@ func Pages(h datadir.Home, m *node.Node) *console.Demo {
 		},
 	}
 	for _, l := range Logins(h) {
-		demo.Logins = append(demo.Logins, console.DemoLogin{Name: l.name, Role: string(l.grant.Role), Token: l.token})
+		demo.Logins = append(demo.Logins, shell.DemoLogin{Name: l.name, Role: string(l.grant.Role), Token: l.token})
 	}
 	return demo
 }

@@ -216,7 +216,7 @@ func TestHide(t *testing.T) {
 }
 
 func TestColoursAreTheConsoles(t *testing.T) {
-	console, err := os.ReadFile("../../console/assets/console.css")
+	console, err := os.ReadFile("../../console/shell/assets/console.css")
 	check(t, err)
 	variable := regexp.MustCompile(`--[\w-]+: [^;]+;`)
 	theirs, ours := variable.FindAllString(string(console), -1), variable.FindAllString(string(assets()["claim.css"].content), -1)

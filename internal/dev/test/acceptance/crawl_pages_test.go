@@ -7,40 +7,22 @@ import (
 	"net/http"
 	"net/http/cookiejar"
 	"net/url"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/amends-ledger/amends/internal/console/shell"
 )
 
-var (
-	pagePath = regexp.MustCompile(`(?m)^[^/\n]*\bname: "[\w-]+", path: (\w*)(?: \+ )?(?:"([^"]+)")?`)
-	pageLink = regexp.MustCompile(`\b(?:href|src)="(/[^"#]*)`)
-)
+var pageLink = regexp.MustCompile(`\b(?:href|src)="(/[^"#]*)`)
 
 // pageValues fill the parameters of pages that name nothing planted.
 var pageValues = map[string]string{"policy": "standard", "export": "none", "document": "file", "kind": "http"}
 
-// consolePages reads the paths of the console's table from its source, since no page links to all.
+// consolePages are the paths of the console's table, since no page links to all.
 func (c *crawl) consolePages() (patterns []string) {
-	files, err := filepath.Glob("../../../console/*.go")
-	c.must(err)
-	var source []byte
-	for _, name := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
-		content, err := os.ReadFile(name)
-		c.must(err)
-		source = append(source, content...)
-	}
-	for _, page := range pagePath.FindAllSubmatch(source, -1) {
-		if constant := regexp.MustCompile(`\b` + string(page[1]) + ` += "([^"]+)"`).FindSubmatch(source); len(page[1]) > 0 && constant != nil {
-			page[1] = constant[1]
-		}
-		patterns = append(patterns, "/console"+string(page[1])+string(page[2]))
-	}
-	table := regexp.MustCompile(`(?s)return \[\]page\{(.*?)\n\t\}`).FindSubmatch(source)
-	if table == nil || len(patterns) != len(regexp.MustCompile(`(?m)^\t\t\w+,`).FindAll(table[1], -1)) {
-		c.t.Fatalf("the %d pages that were found in the console's source are not those of its table: %v", len(patterns), patterns)
+	for _, page := range shell.Table() {
+		patterns = append(patterns, shell.Root+page.Path)
 	}
 	return patterns
 }

@@ -99,7 +99,7 @@ func (p *customerPhone) audit(name, selector string) {
 		p.must(nil, err)
 		p.must(nil, os.WriteFile(filepath.Join(folder, "claim-"+name+".png"), png, 0o600))
 	}
-	file, err := os.Open("../../../console/testdata/axe/axe.min.js.gz")
+	file, err := os.Open("../consoletest/testdata/axe/axe.min.js.gz")
 	p.must(nil, err)
 	defer file.Close()
 	unpacked, err := gzip.NewReader(file)

@@ -16,7 +16,7 @@ const textsFile = "internal/text/texts/en.txt"
 
 // speaks are the functions that say a text by its name, and their values by name and value
 // in turn.
-var speaks = map[string]bool{"say": true, "Say": true, "v.wrong": true, "v.wrongField": true, "v.wrongAmount": true, "fault.New": true}
+var speaks = map[string]bool{"say": true, "Say": true, "v.Wrong": true, "v.WrongField": true, "v.WrongAmount": true, "fault.New": true}
 
 var (
 	inTemplate = regexp.MustCompile(`\bt "([^"]+)"`)

@@ -17,6 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/auth/identity"
 	"github.com/amends-ledger/amends/internal/clock"
 	"github.com/amends-ledger/amends/internal/console"
+	"github.com/amends-ledger/amends/internal/console/shell"
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/dev/test/projtest"
 	"github.com/amends-ledger/amends/internal/eventlog/keyindex"
@@ -144,7 +145,7 @@ func (b *books) serve(t *testing.T) {
 		Log: quiet, Exports: t.TempDir(), ExportFormats: formats, StatementFiles: t.TempDir(), StatementKey: key,
 	})
 	t.Cleanup(func() { server.Close() })
-	pages, err := console.New(console.Options{API: server, Log: quiet})
+	pages, err := console.New(shell.Options{API: server, Log: quiet})
 	check(t, err)
 	site := httptest.NewServer(pages.Before(server))
 	t.Cleanup(site.Close)

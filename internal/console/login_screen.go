@@ -1,4 +1,0 @@
-package console
-
-// LoginScreen has the pages.
-var LoginScreen = Screen{Templates: TemplateFiles, Routes: loginRoutes, Handlers: []Handler{accountHandler, rolesHandler}}

@@ -1,4 +1,0 @@
-package console
-
-// PayScreen has the pages.
-var PayScreen = Screen{Templates: TemplateFiles, Handlers: []Handler{payHandler}}

@@ -1,0 +1,151 @@
+package finance
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/console/display"
+	"github.com/amends-ledger/amends/internal/console/parts"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/text/explain"
+)
+
+// filesShown is two months of daily files.
+const filesShown = 62
+
+// listFiles lists the latest files that a reconciliation rests on.
+func (f *financeView) listFiles(v *shell.Visit) error {
+	if !f.Decide {
+		return nil
+	}
+	all, err := v.API.StatementFiles(v.Context())
+	if client.IsNotFound(err) { // the server stores none
+		return nil
+	}
+	f.nameFiles(all.Files)
+	f.Files = slices.DeleteFunc(all.Files, func(file types.StatementFile) bool { return file.Period != nil && file.Period.FirstDay > f.Closing.Day })
+	f.Files = f.Files[:min(len(f.Files), filesShown)]
+	return err
+}
+
+// decideItems acts on the selected lines and items.
+func decideItems(v *shell.Visit) error {
+	d := types.BankDecision{Action: v.Action(), Day: v.PostFormValue("day"), Currency: v.About.Profile.Currency, Why: v.Text("why")}
+	d.Items = slices.Compact(slices.Sorted(strings.FieldsSeq(strings.Join(slices.Concat(v.PostForm["item"], v.PostForm["rest"]), " "))))
+	switch {
+	case len(d.Items) == 0:
+		return v.Wrong("finance.select")
+	case d.Action == domain.ReconcileExplain && d.Why == "":
+		return v.Wrong("finance.why.missing")
+	case d.Action == domain.ReconcilePair:
+		return decideBank(v, d)
+	}
+	bank, err := v.API.BankReconciliation(v.Context(), d.Day, d.Currency, parts.OpenedLine(v))
+	if err != nil {
+		return err
+	}
+	switch d.Action {
+	case "assign":
+		return assign(v, d, bank)
+	case "accept":
+		return accept(v, d, bank)
+	}
+	var items []types.ReconcilingItem
+	for _, line := range bank.Differences {
+		items = append(items, types.ReconcilingItem{ID: line.ID, Amount: line.Amount, Count: line.Count, Day: line.Day, Text: line.Text, Counterparty: line.Counterparty, Return: line.Return})
+	}
+	if bank.Opened != nil {
+		items = append(items, bank.Opened.Items...)
+	}
+	items = slices.DeleteFunc(items, func(it types.ReconcilingItem) bool { return !slices.Contains(d.Items, it.ID) })
+	if d.Action == domain.ReconcileExplain {
+		return explainItems(v, d, items)
+	}
+	rows := types.BankItems{Day: d.Day, Items: d.Items}
+	if len(items) < len(d.Items) {
+		return requireJustBooked(v, rows)
+	}
+	return bookRows(v, rows, items)
+}
+
+// explainItems asks first if the bank calls one of them a return, since a customer may be unpaid.
+func explainItems(v *shell.Visit, d types.BankDecision, items []types.ReconcilingItem) error {
+	c := shell.Confirmation{Action: "explain_return", Everywhere: true, Danger: true}
+	for _, it := range items {
+		amount, err := display.ShowMoney(it.Amount)
+		if err != nil {
+			return err
+		}
+		if it.Return {
+			c.Facts = append(c.Facts, display.KeyValue{Key: it.Day, Value: amount + " " + it.Text + " " + it.Counterparty})
+		}
+	}
+	if len(c.Facts) > 0 {
+		if err := v.Confirm(c); err != nil {
+			return err
+		}
+	}
+	return decideBank(v, d)
+}
+
+// walletFact names the wallet that an entry goes to.
+func walletFact(v *shell.Visit) display.KeyValue {
+	return display.KeyValue{Key: v.Say("finance.wallet"), Value: shopLabel(v, v.Merchant.ID())}
+}
+
+func decideBank(v *shell.Visit, d types.BankDecision) error {
+	_, err := v.API.DecideReconciliation(v.Context(), d, v.Key(shell.HashOf(d.Action+strings.Join(d.Items, " "))))
+	return err
+}
+
+// bookingReference differs for each form, since rows whose booking was undone need a new reference.
+func bookingReference(v *shell.Visit, rows types.BankItems) string {
+	return "bank-" + rows.Day + "-" + shell.HashOf(v.PostFormValue("key") + strings.Join(rows.Items, " "))[:8]
+}
+
+// requireJustBooked accepts rows that are no longer open only if their confirmation is sent a second time.
+func requireJustBooked(v *shell.Visit, rows types.BankItems) error {
+	if v.PostFormValue(shell.ConfirmField) != "" {
+		latest, err := v.Merchant.WalletEntriesPage(v.Context(), client.EntryFilter{Categories: []string{v.PostFormValue("book_as")}}, client.Page{})
+		if err != nil || slices.ContainsFunc(latest.Entries, func(e types.Entry) bool { return e.Reference == bookingReference(v, rows) }) {
+			return err
+		}
+	}
+	return v.Wrong("problem.ITEM_NOT_OPEN")
+}
+
+func bookRows(v *shell.Visit, rows types.BankItems, items []types.ReconcilingItem) error {
+	currency, sum, count := domain.Currency(v.About.Profile.Currency), int64(0), 0
+	for _, it := range items {
+		sum, count = sum+display.MinorOf(it.Amount), count+max(it.Count, 1)
+	}
+	if sum == 0 {
+		return v.Wrong("problem.ITEMS_UNBALANCED")
+	}
+	a := types.Adjustment{Category: v.PostFormValue("book_as"), Money: display.Minor(max(sum, -sum), currency), Reference: bookingReference(v, rows), Rows: &rows}
+	if err := v.Confirm(shell.Confirmation{Action: "adjust", Amount: &a.Money, Everywhere: true, Facts: []display.KeyValue{
+		walletFact(v),
+		{Key: v.Say("finance.category"), Value: v.Label(explain.WalletCategory, a.Category)},
+		{Key: explain.Header(v.Lang, "", "lines"), Value: strconv.Itoa(count)},
+	}}); err != nil {
+		return err
+	}
+	_, err := v.Merchant.Adjust(v.Context(), a, v.Key(a.Reference))
+	return err
+}
+
+// takeBack undoes a decision, or withdraws a file.
+func takeBack(v *shell.Visit) error {
+	d := types.BankDecision{Action: v.Action(), Items: v.PostForm[v.Action()], Why: v.Text("withdraw_why")}
+	switch {
+	case len(d.Items) == 0:
+		return v.Wrong("finance.select")
+	case d.Action == domain.ReconcileWithdraw && d.Why == "":
+		return v.Wrong("finance.why.missing")
+	}
+	return decideBank(v, d)
+}

@@ -1,0 +1,236 @@
+package pay
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/console/parts"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/payout"
+)
+
+// relation is what the Pay form says about the order's other payouts. Each answer carries the
+// numbers of the payouts that it was given for, so it never applies to another one.
+type relation struct {
+	From     string        // the payout whose Pay again opened the form
+	Replaced *types.Payout // the newest payout of the chain that the request joins
+
+	Because domain.Because // why, if that payout is waiting or paid
+
+	Earlier  []parts.EarlierPayout // to ask about, if From is empty
+	Answer   string                // one of their answers, or Additional
+	answered *types.Payout         // that Answer names
+
+	Suspects  []parts.EarlierPayout // further ones, which the ledger has asked about
+	confirmed []string              // those of them that the request comes on top of
+
+	resent *types.Payout // the paid payout that is said not to have arrived
+
+	Underpaid *parts.EarlierPayout // whose rest is owed, unless Earlier has it
+	Rest      string               // the answer: its number, or "other"
+}
+
+// Lowers reports whether the owner pays less than From asks for.
+func (r *relation) Lowers() bool { return r.Because == domain.BecauseLowered }
+
+// relate finds the payout that the form replaces, if any.
+func (p *payView) relate(v *shell.Visit) error {
+	p.confirmed = strings.Fields(strings.Join(v.PostForm["additional_to"], " "))
+	for _, no := range p.confirmed[:min(len(p.confirmed), domain.MaxAdditionalTo)] {
+		p.addSuspect(v, no)
+	}
+	if err := p.dropResolvedCase(v); err != nil {
+		return err
+	}
+	p.takeDisputedArticle(v)
+	if no := v.FormValue("from"); no != "" {
+		was, err := p.payoutOfOrder(v, no)
+		if err != nil {
+			return err
+		}
+		if p.InPanel && !v.InPanel(was) {
+			return shell.OutsidePanel()
+		}
+		if v.FormValue("less") != "" && was.Status != string(domain.Refused) {
+			p.Because = domain.BecauseLowered
+		}
+		if !p.Sent {
+			p.refill(v, was)
+		}
+		if was.Status != string(domain.Refused) {
+			p.From = was.PayoutNo
+			if err := p.replace(v, was); err != nil {
+				return err
+			}
+			p.Failure = parts.WhyEnded(v, p.Replaced)
+			return nil
+		}
+		if err := p.keepCase(v, no); err != nil {
+			return err
+		}
+	}
+	p.Answer, p.Rest = v.Text("unpaid"), v.Text("rest")
+	no, isMistake := strings.CutPrefix(p.Answer, parts.MistakePrefix)
+	switch {
+	case !domain.IsPayoutNo(no):
+		return nil
+	case isMistake:
+		p.Because = domain.BecauseMistake
+	case slices.Contains(v.PostForm["shown_paid"], no): // one that was paid since is no complaint
+		p.Because = domain.BecauseNotReceived
+	}
+	was, err := p.payoutOfOrder(v, no)
+	if err != nil {
+		return err
+	}
+	p.answered = was
+	return p.replace(v, was)
+}
+
+// findRoomByReplacing offers the form on an order that has no room for a further payout, if replacing one
+// that the form asks about would be accepted. It tries only the newest of each kind, because each try
+// reads all payouts of the order, and those of one kind free the same limits.
+func (p *payView) findRoomByReplacing(v *shell.Visit) error {
+	if p.Replaced != nil {
+		return nil
+	}
+	type kind struct {
+		status                  string
+		because                 domain.Because
+		needsCase, hasAllowance bool
+	}
+	tried := map[kind]bool{}
+	for _, row := range slices.Backward(p.Earlier) {
+		if p.Room.Obstacle == nil && p.Room.OnlyReason == "" {
+			return nil
+		}
+		k := kind{row.Status, because(row), row.Offers(payout.Report), row.Reason == v.Deciding.AllowanceReason}
+		if tried[k] {
+			continue
+		}
+		tried[k] = true
+		room, err := p.roomFor(v, "", &row.Payout, because(row))
+		if err != nil {
+			return err
+		}
+		if room.Obstacle == nil {
+			p.Room = room
+		}
+	}
+	return nil
+}
+
+func (p *payView) payoutOfOrder(v *shell.Visit, no string) (*types.Payout, error) {
+	was, err := v.Merchant.Payout(v.Context(), no)
+	if client.IsNotFound(err) || err == nil && was.OrderNo != p.Order.OrderNo && !slices.Contains(p.Order.Parts, was.OrderNo) {
+		return nil, v.Wrong("pay.replaces.unrelated", "payout", no)
+	}
+	return &was, err
+}
+
+// dropResolvedCase makes a form that has outlived its case an ordinary one. Without an open case, naming the
+// disputed payout would declare the request additional to it, which only the rest of an underpayment is.
+func (p *payView) dropResolvedCase(v *shell.Visit) error {
+	if p.Case == "" || !v.Can("get-dispute") {
+		return nil
+	}
+	d, err := v.Merchant.Dispute(v.Context(), p.Case)
+	if client.IsNotFound(err) {
+		return nil
+	}
+	if err == nil && d.State != "open" && !d.RestOwed {
+		p.Case = ""
+	}
+	return err
+}
+
+// takeDisputedArticle starts a follow-up with the article of the disputed payout, so that reports count both for it.
+func (p *payView) takeDisputedArticle(v *shell.Visit) {
+	if p.Case == "" || p.Sent || p.InPanel {
+		return
+	}
+	disputed, err := p.payoutOfOrder(v, domain.PayoutOfDispute(p.Case))
+	if err == nil { // paying does not depend on it
+		p.Article = disputed.Article
+	}
+}
+
+func (p *payView) refill(v *shell.Visit, was *types.Payout) {
+	p.Amount, p.Reason = was.Money.Amount, was.Reason
+	switch {
+	case p.Lowers():
+		p.Amount = ""
+	case was.Promise != nil:
+		p.Amount = cmp.Or(was.Promise.Due, &was.Promise.Promised).Amount
+	}
+	p.Article = was.Article
+	p.Failure = parts.EarlierCause(v, was)
+	p.BuyerNote, p.InternalNote = was.BuyerNote, was.InternalNote
+	if was.Status == string(domain.Refused) { // the form repeats that request, and replaces nothing
+		p.External = was.External
+	}
+}
+
+// replace makes the request a replacement in the chain of a payout.
+func (p *payView) replace(v *shell.Visit, was *types.Payout) (err error) {
+	p.Replaced = was
+	if no := newestOfChain(v, was); no != was.PayoutNo && p.Because == "" {
+		p.Replaced, err = p.payoutOfOrder(v, no)
+	}
+	if err != nil {
+		return err
+	}
+	if p.Replaced.Replaceable == "" && was.Replaceable != "" { // the customer has paid the newest one back
+		p.Replaced = was
+	}
+	return p.keepCase(v, p.Replaced.PayoutNo)
+}
+
+// newestOfChain keeps to the payout that the form showed, so that a form that is sent again makes the same
+// request. The ledger links it to the chain's end anyway.
+func newestOfChain(v *shell.Visit, p *types.Payout) string {
+	chain, shown := domain.Each(p.Chain), v.Text("shown")
+	newest := p.PayoutNo
+	for _, member := range chain {
+		if member.PayoutNo == shown {
+			return shown
+		}
+		newest = member.PayoutNo
+	}
+	return newest
+}
+
+// keepCase makes the request a follow-up for the open case that a payout followed up, if any.
+func (p *payView) keepCase(v *shell.Visit, no string) error {
+	if p.Case != "" || p.InPanel || !v.Can("list-payout-events") {
+		return nil
+	}
+	disputed := ""
+	err := parts.EachEvent(v, no, func(event domain.Event) {
+		switch e := event.(type) {
+		case domain.PayoutRequested:
+			disputed = e.Earlier
+		case domain.PayoutRefused:
+			disputed = e.Earlier
+		}
+	})
+	if err != nil || disputed == "" {
+		return err
+	}
+	err = parts.EachEvent(v, disputed, func(event domain.Event) {
+		switch e := event.(type) {
+		case domain.DisputeOpened:
+			p.Case = e.Dispute
+		case domain.DisputeResolved:
+			p.Case = ""
+		}
+	})
+	if client.IsNotFound(err) { // a request may name anything as its earlier payout
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,14 @@
+// Package pay has the form that requests a payout.
+package pay
+
+import (
+	"embed"
+
+	"github.com/amends-ledger/amends/internal/console/shell"
+)
+
+//go:embed templates
+var templates embed.FS
+
+// Screen is for console.Screens.
+var Screen = shell.Screen{Templates: templates, Handlers: []shell.Handler{payHandler}}

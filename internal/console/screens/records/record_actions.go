@@ -1,0 +1,169 @@
+package records
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/amends-ledger/amends/api/types"
+	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/console/display"
+	"github.com/amends-ledger/amends/internal/console/parts"
+	"github.com/amends-ledger/amends/internal/console/shell"
+	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/pasted"
+	"github.com/amends-ledger/amends/rails"
+)
+
+// actOnRecord runs the action of the pressed button.
+func actOnRecord(v *shell.Visit, no string) (any, error) {
+	switch v.Action() {
+	case "confirm", "resend", "cancel", "approve", "reject":
+		if _, err := parts.ActOnPayment(v, no); err != nil {
+			return nil, err
+		}
+		return parts.AfterPayment(v, v.URL.Path)
+	case "show":
+		return showClaimLink(v, no)
+	case "revoke", "reissue":
+		return changeClaimLink(v, no)
+	case "dispute":
+		return openCase(v, no)
+	case "informed":
+		if _, err := v.Merchant.InformCustomer(v.Context(), no, v.Key("informed")); err != nil {
+			return nil, err
+		}
+		return v.GoOn(shell.TodoAddress)
+	case domain.DisputeNotReceived, domain.DisputeWrongPayee:
+		complaint := types.DisputeOpen{Kind: v.Action(), Why: v.Text("why")}
+		if _, err := v.Merchant.Contest(v.Context(), no, complaint, v.Key("dispute")); err != nil {
+			return nil, err
+		}
+		return v.GoTo(v.URL.Path)
+	case "close_unpaid":
+		if err := parts.CloseUnpaid(v, []string{strings.ToUpper(no)}); err != nil {
+			return nil, err
+		}
+		return v.GoTo(v.URL.Path)
+	case "paid_back":
+		return recordPaidBack(v, no)
+	case "reveal":
+		return revealCustomer(v, no)
+	case "attach", "receipt":
+		return parts.ActOnAttachments(v, no, "")
+	}
+	c := shell.Confirmation{Action: v.Action(), Facts: []display.KeyValue{v.Entered("record.evidence", "evidence")}, Danger: v.Action() != "paid"}
+	if err := parts.ConfirmPayout(v, no, c); err != nil {
+		return nil, err
+	}
+	_, err := v.Merchant.ResolvePayout(v.Context(), no, types.Outcome{Outcome: v.Action(), Evidence: v.Text("evidence")}, v.Key(""))
+	if err != nil {
+		return nil, err
+	}
+	return v.GoTo(v.URL.Path)
+}
+
+// recordPaidBack records money that came back, and who sent it.
+func recordPaidBack(v *shell.Visit, no string) (any, error) {
+	amount, err := parts.OptionalMoney(v, "paid_back")
+	if err != nil {
+		return nil, err
+	}
+	if amount == nil {
+		return nil, v.WrongField("paid_back", "record.paid_back.missing")
+	}
+	sender := v.Text("repaid_by")
+	if !slices.Contains(domain.Repayers(), sender) {
+		return nil, v.WrongField("repaid_by", "record.paid_back.who.missing")
+	}
+	c := shell.Confirmation{Action: "paid_back", Amount: amount, Facts: []display.KeyValue{
+		{Key: v.Say("case.repaid_by"), Value: explain.Label(v.Lang, "repayer", sender)}, v.Entered("case.bank_reference", "bank_reference"),
+	}}
+	if err := parts.ConfirmPayout(v, no, c); err != nil {
+		return nil, err
+	}
+	back := types.Recovered{Money: *amount, RepaidBy: sender, BankReference: v.Text("bank_reference")}
+	if _, err := v.Merchant.RecordRecovery(v.Context(), no, back, v.Key("")); err != nil {
+		return nil, err
+	}
+	return v.GoTo(v.URL.Path)
+}
+
+// revealCustomer shows the record with the customer's whole account. It does not use the form's
+// key, so that a repeated request is recorded as a further access.
+func revealCustomer(v *shell.Visit, no string) (any, error) {
+	why := strings.TrimSpace(v.PostFormValue("purpose"))
+	if why == "" {
+		return nil, v.WrongField("purpose", "proof.why.missing")
+	}
+	view, err := newRecordView(v, no)
+	if err != nil {
+		return nil, err
+	}
+	if view.pseudonym == "" {
+		return nil, v.Wrong("proof.revealed.none")
+	}
+	answer, err := v.Merchant.Reveal(v.Context(), view.pseudonym, why)
+	if client.IsNotFound(err) {
+		return nil, v.Wrong("proof.revealed.none")
+	}
+	view.Revealed = answer.Value.Value
+	return view, err
+}
+
+// typedAccount is the account in the submitted form, with a bank's number in groups of four.
+func typedAccount(v *shell.Visit) []display.KeyValue {
+	a := parts.NewAccountFields(v, nil)
+	number := a.Number
+	if account, err := rails.ReadAccount(pasted.AccountKind(number) + ":" + number); err == nil && account.Kind == rails.KindBank && account.Name == "" {
+		number = parts.InFours(account.ID)
+	}
+	return []display.KeyValue{{Key: v.Say("pay.payee.number"), Value: number}, {Key: v.Say("pay.payee.holder"), Value: a.Holder}}
+}
+
+// unpaidView is what a payout's page says about whether its customer has been paid.
+type unpaidView struct {
+	IsListed bool   // as unpaid, in To do
+	Again    string // address of the Pay form, filled in from this payout
+	MayClose bool
+	// Reopen is the merchant's page, if its service is closed and the platform must see to the payment.
+	Reopen string
+
+	Rest *restView // nil unless a case about it has left one
+
+	ClosedBy string
+	ClosedAt *shell.Moment
+
+	PaidTwice []types.Task // the open breaks that name it and another payout
+}
+
+// restView is a rest on its payout's page, with the addresses that pay and close it.
+type restView struct {
+	Amount     *types.Money
+	Pay, Close string
+}
+
+func newUnpaidView(v *shell.Visit, p *types.Payout) unpaidView {
+	refused := p.ProviderError != nil && p.ProviderError.Retrying
+	retried := (refused || p.Status == string(domain.Unknown)) && p.Closed == nil // closing it stops the retries
+	closable := p.UnpaidSince != nil || retried
+	view := unpaidView{IsListed: p.Owed != nil, MayClose: closable && parts.MayClose(v, p.RequestedBy)}
+	fits := p.Replaceable != "" && p.AllowanceLeft == nil
+	offered := fits || p.Status == string(domain.Refused)
+	if offered && p.OrderNo != "" && v.Can("request-payout") {
+		view.Again = parts.PayAgainAddress(p.OrderNo, p.PayoutNo)
+	}
+	if p.UnpaidSince != nil && v.About.Service.State == "closed" && v.Can("change-owner") && !v.RunsOwnShops() {
+		view.Reopen = shell.ShopsPath + display.Escape(v.About.ID)
+	}
+	if p.Owed != nil && p.Owed.Dispute != "" {
+		view.Rest = &restView{Amount: p.Owed.Rest, Pay: parts.FollowUpForm(v, p.OrderNo, p.Owed.Dispute, p.Reason, p.Owed.Rest)}
+		if parts.MayCloseRest(v) && v.Open(&shell.CasePage) {
+			view.Rest.Close = parts.CaseAddress(p.Owed.Dispute) + "#close-rest"
+		}
+	}
+	if p.Closed != nil {
+		view.ClosedBy, view.ClosedAt = parts.Who(v, p.Closed.By), v.At(&p.Closed.At)
+	}
+	return view
+}
