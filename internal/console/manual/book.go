@@ -63,7 +63,7 @@ func readBook(files fs.FS, changelog []byte) (*book, error) {
 	listed := []*page{changes}
 	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
-		case err != nil:
+		case err != nil, name == indexFile:
 		case entry.IsDir():
 			b.pages[name], err = listFolder(files, name)
 		case path.Ext(name) == ".md":
@@ -81,5 +81,6 @@ func readBook(files fs.FS, changelog []byte) (*book, error) {
 		home.Title = home.Say("manual.title")
 		b.pages[name] = home
 	}
+	b.pages[indexFile] = b.pages[""]
 	return b, nil
 }

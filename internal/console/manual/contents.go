@@ -7,21 +7,33 @@ import (
 	"strings"
 )
 
-// readingOrder groups the pages by task. A page belongs to the first pattern that it matches,
-// so a new page is listed without an entry here.
+//go:generate go test -vet=off -count=1 -run ^TestIndexIsCurrent$ . -update
+
+// readingOrder groups the pages by task, for the sidebar and for docs/README.md. A page belongs to
+// the first pattern that it matches, so a new page is listed without an entry here.
 var readingOrder = []struct{ title, patterns string }{
-	{"manual.guides", "start.md console.md limits.md disputes.md books.md audit.md troubleshooting.md faq.md concepts.md"},
-	{"manual.integration", "quickstart.md marketplace.md merchant-changes.md command-line.md pay-panel.md order-source.md webhooks.md events.md library.md analysts.md warehouse.md automated-agents.md"},
-	{"manual.operating", `operating/README.md operating/install.md operating/configure.md operating/security.md operating/history.md
-		operating/live.md operating/rails.md operating/wechat.md operating/alipay.md operating/bank.md
-		operating/sms.md operating/claims.md operating/first-day.md operating/backup.md
-		operating/monitor.md operating/notices.md operating/recover.md operating/upgrade.md changelog.md operating/*`},
-	{"manual.reference", "reference/README.md reference/* *.md"},
-	{"manual.internals", "internals/*"},
+	{"manual.start", "start.md concepts.md status.md faq.md"},
+	{dailyGroup, "agent.md owner.md books.md audit.md console.md limits.md disputes.md troubleshooting.md"},
+	{"manual.live", `operating/install.md operating/configure.md operating/history.md operating/live.md
+		operating/rails.md operating/wechat.md operating/alipay.md operating/bank.md operating/sms.md
+		operating/claims.md operating/shop-database.md operating/first-day.md operating/backup.md`},
+	{"manual.integration", `quickstart.md library.md command-line.md marketplace.md merchant-changes.md pay-panel.md
+		order-source.md automated-agents.md webhooks.md events.md analysts.md warehouse.md`},
+	{"manual.operating", `operating/README.md operating/monitor.md operating/notices.md operating/recover.md
+		operating/upgrade.md changelog.md operating/security.md operating/privacy.md operating/capacity.md
+		benchmarks.md operating/workers.md operating/*`},
+	{"manual.reference", `reference/rules.md reference/outcomes.md reference/order-numbers.md reference/disputes.md
+		reference/console.md reference/files.md reference/accounting.md reference/figures.md
+		reference/client.md reference/library.md reference/event-stream.md reference/connections.md
+		reference/access.md reference/erasure.md reference/backups.md reference/recovery.md
+		reference/costs.md reference/segment-format.md reference/earlier-releases.md
+		reference/README.md reference/* *.md`},
+	{"manual.internals", "internals/architecture.md internals/*"},
 	{chineseGroup, "zh/start.md zh/guide.md zh/faq.md zh/books.md zh/install.md zh/history.md zh/live.md zh/rails.md zh/wechat.md zh/alipay.md zh/sms.md zh/backup.md zh/recover.md zh/*"},
 }
 
 const (
+	dailyGroup   = "manual.daily"
 	chineseGroup = "manual.chinese"
 	// previewHeadings fill about three lines below a title in the list of pages.
 	previewHeadings = 5

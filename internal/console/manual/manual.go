@@ -18,6 +18,7 @@ const Root = "/manual/"
 
 const (
 	chinese       = "zh/"
+	indexFile     = "README.md" // in docs; the list of pages stands in for it
 	changelogFile = "CHANGELOG.md"
 	changelogPage = "changelog.md"
 	contentPolicy = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"

@@ -29,11 +29,18 @@ func TestSearch(t *testing.T) {
 	for _, c := range []struct{ home, query, want string }{
 		{"", "QUOTA", "z.md#quota reference/r.md#quota z.md#pay"},
 		{"", `"daily quota"?`, "z.md#pay"},
-		{"", "rules quota", "reference/r.md#quota"},
+		{"", "rules quota", "reference/r.md#quota reference/r.md#rules"},
+		{"", "guide for beginners", "z.md#guide"},
 		{"", "--dry-run", "z.md#quota"},
 		{"", "over_limit", "reference/r.md#quota"},
 		{"", "right", "z.md#quota"},
 		{"", "leftright", ""},
+		{"", "quo", "z.md#quota reference/r.md#quota z.md#pay"},
+		{"", "uota", ""},
+		{"", "dry run", "z.md#quota"},
+		{"", "what are my daily quotas?", "z.md#pay"},
+		{"", "a", "z.md#pay z.md#quota"},
+		{"", "-", ""},
 		{"", "hidden", ""},
 		{"", ".", ""},
 		{"", "sms", "z.md#pay zh/a.md#登录"},
@@ -52,6 +59,23 @@ func TestSearch(t *testing.T) {
 		if strings.Join(found, " ") != c.want {
 			t.Errorf("%q finds %v, want %s", c.query, found, c.want)
 		}
+	}
+}
+
+func TestHeadingsComeFirst(t *testing.T) {
+	b := smallBook(t, map[string]string{
+		"a.md":           "# Daily quota\n## Pay\nThe daily quota is a daily quota, as is any daily quota.",
+		"reference/r.md": "# Rules\n## A quota that is daily",
+	})
+	var found []string
+	for _, r := range b.search(b.pages[""], "daily quota").Best {
+		found = append(found, r.Heading.Title)
+	}
+	if want := "Daily quota, A quota that is daily, Pay"; strings.Join(found, ", ") != want {
+		t.Errorf("found %q, want %s", found, want)
+	}
+	if best := b.search(b.pages[""], "any daily quota").Best; len(best) != 3 || best[2].Heading.Title != "Pay" {
+		t.Errorf("headings that lack one word do not come first: %v", best)
 	}
 }
 
