@@ -63,7 +63,7 @@ func TestRetiredTerms(t *testing.T) {
 	languages := []string{"en", "zh-Hans", "zh-Hant"}
 	for line := range strings.Lines(string(glossary)) {
 		line = strings.TrimSpace(line)
-		if line == "" || strings.HasPrefix(line, "#") {
+		if line == "" || strings.HasPrefix(line, "#") || strings.HasPrefix(line, forGuides) {
 			continue
 		}
 		entries := strings.Split(line, " | ")
