@@ -196,6 +196,11 @@ func TestAnalystsWaitingAndLosses(t *testing.T) {
 	}
 }
 
+// onWalletFile adapts a query for PostgreSQL to DuckDB, as docs/warehouse.md says.
+func onWalletFile(query string) string {
+	return strings.ReplaceAll(query, "wallet_entries_report", "'wallet.parquet'")
+}
+
 // The same questions to DuckDB and to PostgreSQL have the same answers.
 func TestAnalystsBoth(t *testing.T) {
 	if testing.Short() {
@@ -206,7 +211,10 @@ func TestAnalystsBoth(t *testing.T) {
 	s.files(t)
 	there := openServer(t, s.log)
 	postgres := blocks(t, "postgres")
-	files := slices.DeleteFunc(blocks(t, "duckdb"), asksAboutPromises)[:len(postgres)]
+	var files []string
+	for _, query := range postgres {
+		files = append(files, onWalletFile(query))
+	}
 	here := duck(t, s.dir, files...)
 	for i, got := range there.ask(t, postgres...) {
 		if diff := cmp.Diff(here[i].plainly(), got.plainly()); diff != "" {

@@ -72,7 +72,7 @@ func TestPeriodsAgreeForAnalysts(t *testing.T) {
 		{"DuckDB", func(t *testing.T, b *books) monthly {
 			s := &shop{log: b.log, db: b.views, dir: t.TempDir()}
 			s.files(t)
-			return totalsOf(duck(t, s.dir, slices.DeleteFunc(blocks(t, "duckdb"), asksAboutPromises)[0])[0])
+			return totalsOf(duck(t, s.dir, onWalletFile(blocks(t, "postgres")[0]))[0])
 		}},
 	})
 }
