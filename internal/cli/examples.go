@@ -57,8 +57,8 @@ var examples = map[string][]string{
 
 	// Merchants and staff
 	"policy show": {
-		"amends policy show --template > policy.yaml",
-		"amends policy show standard",
+		"amends policy show standard > policy.yaml",
+		"amends policy show --template",
 	},
 	"policy check":       {"amends policy check policy.yaml"},
 	"policy allowance":   {"amends policy allowance standard 30.00"},
@@ -66,7 +66,7 @@ var examples = map[string][]string{
 	"customers unmark":   {"amends customers unmark 10001"},
 	"customers marked":   {"amends customers marked"},
 	"policy publish":     {"amends policy publish policy.yaml"},
-	"merchant register":  {"amends merchant register shop1 --name 'Tea Shop' --phone 13800138000 --mode POP-SOP --self-after-sales --wallet-open"},
+	"merchant register":  {"amends merchant register shop1 --name 'Tea Shop' --phone 13800138000"},
 	"merchant ls":        {"amends merchant ls"},
 	"merchant show":      {"amends merchant show shop1"},
 	"merchant invite":    {"amends merchant invite shop1 --why 'pilot group'"},

@@ -20,17 +20,23 @@ func (a *app) serviceCommand() *cobra.Command {
 
 func (a *app) serviceOpen() *cobra.Command {
 	var open types.ServiceOpen
+	var show bool
 	cmd := &cobra.Command{
 		Use: "open", Short: "Accept the agreement and open the payout service", Args: cobra.NoArgs,
 		Long: "Accept the agreement and open the payout service. The agreement version, the account and the time\n" +
-			"are recorded. The version is 1.1, unless the merchant's policy has another agreement_version.",
+			"are recorded. The version is 1.1, unless the merchant's policy has another agreement_version.\n" +
+			"Read the agreement first, with --show-agreement.",
 	}
 	cmd.Flags().StringVar(&open.Agreement, "agreement", "", "`version` of the agreement that the owner accepts")
+	cmd.Flags().BoolVar(&show, "show-agreement", false, "print the text of the agreement, and accept nothing")
 	cmd.Flags().BoolVar(&open.SMSCover, "sms-cover", false, "let one SMS code cover the next payouts of a session, if the policy allows that")
 	d := a.Action(cmd, domain.RoleOwner)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if show {
+			return a.See(cmd.Context(), func(ctx context.Context, s *call.Session) error { return printAgreement(ctx, s, open.Agreement) })
+		}
 		if open.Agreement == "" {
-			return problem.Usage("--agreement is required: give the version that the owner has read and accepts")
+			return a.See(cmd.Context(), agreementMissing)
 		}
 		return d.Give(cmd.Context(), call.Changes(domain.OpenService{}, func(ctx context.Context, m client.Merchant, o ...client.Option) (client.Answer[types.Changed], error) {
 			return m.AcceptAgreement(ctx, open, o...)

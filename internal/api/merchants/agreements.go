@@ -57,7 +57,7 @@ func (s *Handlers) openService(ctx context.Context, c *route.Call, key string, b
 			return nil, err
 		}
 	}
-	builtin, err := s.missingBuiltin(ctx, c.Merchant, true)
+	builtin, err := s.missingBuiltin(ctx, c, true)
 	if err != nil {
 		return nil, err
 	}

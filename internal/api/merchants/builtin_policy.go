@@ -18,10 +18,10 @@ import (
 //
 // It also stands in for the template's name, but only when the service is opening: the first merchant
 // may be registered before that policy is published.
-func (s *Handlers) missingBuiltin(ctx context.Context, merchant string, opening bool) (*domain.PublishPolicy, error) {
+func (s *Handlers) missingBuiltin(ctx context.Context, c *route.Call, opening bool) (*domain.PublishPolicy, error) {
 	var profile domain.Profile
 	var needed bool
-	if err := s.Ledger.View(ctx, merchant, func(m *domain.Merchant) {
+	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) {
 		profile = m.Profile
 		builtin := profile.Policy == defaults.BuiltinName(profile.Currency)
 		needed = builtin || opening && profile.Policy == policy.TemplateName && m.Adopted.Version == 0
@@ -31,7 +31,7 @@ func (s *Handlers) missingBuiltin(ctx context.Context, merchant string, opening 
 	if _, published := s.Ledger.Policy(profile.Policy); published {
 		return nil, nil
 	}
-	return &domain.PublishPolicy{Name: profile.Policy, Policy: defaults.BuiltinPolicy(profile.Currency), IfAbsent: true}, nil
+	return &domain.PublishPolicy{Name: profile.Policy, Policy: defaults.BuiltinPolicyIn(profile.Currency, c.Lang), IfAbsent: true}, nil
 }
 
 // publishBuiltin publishes the result of missingBuiltin. From then on it is a policy like any other, so a

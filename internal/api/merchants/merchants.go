@@ -126,7 +126,7 @@ func (s *Handlers) setProfile(ctx context.Context, c *route.Call, key string, co
 	if err != nil {
 		return nil, err
 	}
-	builtin, err := s.missingBuiltin(ctx, c.Merchant, false)
+	builtin, err := s.missingBuiltin(ctx, c, false)
 	if err != nil {
 		return nil, err
 	}

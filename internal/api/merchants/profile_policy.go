@@ -89,7 +89,7 @@ func (s *Handlers) fits(name string, c domain.Currency) bool {
 // isEdited reports whether a policy is published, and differs from the built-in one.
 func (s *Handlers) isEdited(name string) bool {
 	p, published := s.Ledger.Policy(name)
-	return published && policy.Diff("en", defaults.BuiltinPolicy(p.Policy.Currency()), p.Policy) != nil
+	return published && !defaults.IsUnedited(p.Policy)
 }
 
 // isOwn reports whether a policy that is published is the platform's own work.

@@ -299,4 +299,4 @@ func anyEvent(ctx context.Context, store eventstore.Store, fits func(domain.Even
 }
 
 // CreateLedger is the advice for a data directory that has no ledger.
-const CreateLedger = "check --home; to create a ledger, run amends policy show --template > policy.yaml, then amends policy publish policy.yaml; to try one, amends demo"
+const CreateLedger = "check --home; to create a ledger, run amends merchant register ID --phone NUMBER; to try one, amends demo"

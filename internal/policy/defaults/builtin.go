@@ -1,10 +1,13 @@
 package defaults
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/text/explain"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 const builtinPrefix = "builtin-"
@@ -24,4 +27,31 @@ func BuiltinPolicy(c domain.Currency) domain.Policy {
 	p := policy.Default(c)
 	p.AgreementVersion = domain.DefaultAgreement
 	return p
+}
+
+// BuiltinPolicyIn is BuiltinPolicy with labels in the script of whoever opens the shop. Customers read the labels
+// too, so a shop that pays in yuan and was opened in English gets Simplified Chinese.
+func BuiltinPolicyIn(c domain.Currency, lang explain.Lang) domain.Policy {
+	p := BuiltinPolicy(c)
+	switch {
+	case lang == explain.Simplified, lang == explain.Traditional:
+		setLabels(&p, lang)
+	case c == "CNY":
+		setLabels(&p, explain.Simplified)
+	}
+	return p
+}
+
+// IsUnedited reports whether a policy is the built-in one, in any language.
+func IsUnedited(p domain.Policy) bool {
+	return slices.ContainsFunc(explain.Langs(), func(lang explain.Lang) bool {
+		return policy.Diff("en", BuiltinPolicyIn(p.Currency(), lang), p) == nil
+	})
+}
+
+func setLabels(p *domain.Policy, lang explain.Lang) {
+	p.Label, p.ReasonLabels = texts.In(string(lang)).Say("setup.policy.label"), map[string]string{}
+	for _, reason := range p.ReasonsAllowed {
+		p.ReasonLabels[reason] = explain.Label(lang, explain.Reason, reason) // unchanged, so that other languages still translate it
+	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/text/explain"
-	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 // OwnerPolicy is BuiltinPolicy for an owner who administers the ledger alone, and has said how customers are paid.
@@ -17,10 +16,7 @@ func OwnerPolicy(c domain.Currency, payeeSource string, lang explain.Lang) domai
 	p := BuiltinPolicy(c)
 	p.PayeeSource = payeeSource
 	p.ClaimLinksToStaff = true // no platform delivers its links, which WeChat needs too
-	p.Label, p.ReasonLabels = texts.In(string(lang)).Say("setup.policy.label"), map[string]string{}
-	for _, reason := range p.ReasonsAllowed {
-		p.ReasonLabels[reason] = explain.Label(lang, explain.Reason, reason) // unchanged, so that other languages still translate it
-	}
+	setLabels(&p, lang)
 	p.CodeBeforeApproval, p.OwnerSelfApproval = true, domain.SelfApprovalSole
 	p.SMSCoverMax = &domain.Money{Minor: 10 * p.AmountMax.Minor, Currency: c}
 	p.TypedOrders = true                 // such a shop uploads its orders

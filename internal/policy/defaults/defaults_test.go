@@ -8,6 +8,7 @@ import (
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
 func TestAmountsFitTheCurrency(t *testing.T) {
@@ -89,10 +90,32 @@ func TestOneSetOfDefaults(t *testing.T) {
 		answered []string
 	}{
 		"built-in": {BuiltinPolicy("CNY"), []string{"AgreementVersion"}},
+		"labelled": {BuiltinPolicyIn("CNY", "en"), []string{"AgreementVersion", "Label", "ReasonLabels"}},
 		"set-up":   {OwnerPolicy("CNY", "order", "en"), runsItAlone},
 	} {
 		if diff := cmp.Diff(policy.Default("CNY"), c.got, cmpopts.IgnoreFields(domain.Policy{}, c.answered...)); diff != "" {
 			t.Errorf("%s (-default +got):\n%s", name, diff)
+		}
+	}
+}
+
+func TestBuiltinLabelsAreInTheShopsScript(t *testing.T) {
+	for _, c := range []struct {
+		currency domain.Currency
+		lang     explain.Lang
+		want     string
+	}{
+		{"CNY", "zh-Hans", "补运费"}, {"CNY", "zh-Hant", "補運費"}, {"CNY", "en", "补运费"}, {"TWD", "zh-Hant", "補運費"}, {"GBP", "en", ""},
+	} {
+		p := BuiltinPolicyIn(c.currency, c.lang)
+		if got := p.ReasonLabels[domain.ReasonShipping]; got != c.want {
+			t.Errorf("%s in %s: shipping is labelled %q, want %q", c.currency, c.lang, got, c.want)
+		}
+		if !IsUnedited(p) || !IsUnedited(BuiltinPolicy(c.currency)) { // earlier releases published the latter
+			t.Errorf("%s in %s: the built-in policy counts as edited", c.currency, c.lang)
+		}
+		if p.OrderCountMax++; IsUnedited(p) {
+			t.Errorf("%s in %s: a changed limit counts as unedited", c.currency, c.lang)
 		}
 	}
 }
