@@ -64,7 +64,7 @@ build-pgo:
 profile:
 	$(GO) test -run '^$$' -bench '^BenchmarkService$$' -benchtime 5x -o /dev/null -cpuprofile $(abspath $(PROFILE)) ./internal/bench
 
-## demo: build, load a year of real orders, and serve the console
+## demo: build, and serve a sample shop and a year of real orders
 demo: build
 	./bin/amends demo
 

@@ -103,8 +103,34 @@ func (f *replayFlags) check(args []string) error {
 	return err
 }
 
-func printReplay(ctx context.Context, s *call.Session, payout string) error {
-	return replayPayout(ctx, s, &replayFlags{payout: payout})
+// replaySummary returns what a replay says of the order and its cases, and whether the rules decide the same again.
+func replaySummary(ctx context.Context, s *call.Session, merchant, payout string) (lines []string, err error) {
+	got, err := s.Merchant(merchant).Replay(ctx, payout, s.Fresh)
+	if err != nil {
+		return nil, err
+	}
+	story, o, err := readReplay(s.Call, &got)
+	if err != nil {
+		return nil, err
+	}
+	v := narrative.Of(story, o)
+	for _, line := range v.Overview.Brief(func(string) bool { return true }) {
+		if line != "" {
+			lines = append(lines, problem.OneLine(line))
+		}
+	}
+	return append(lines, v.Decided), nil
+}
+
+// readReplay returns a replay's story, and the options that word it for the caller.
+func readReplay(a *call.Call, got *types.PayoutReplay) (*replay.Story, narrative.Options, error) {
+	var story replay.Story
+	if err := json.Unmarshal(got.Story, &story); err != nil {
+		return nil, narrative.Options{}, err
+	}
+	return &story, narrative.Options{
+		Lang: a.Lang(), Zone: a.Zones.Of(story.Merchant), Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, Compensation: got.Compensation,
+	}, nil
 }
 
 func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
@@ -125,15 +151,15 @@ func replayPayout(ctx context.Context, s *call.Session, f *replayFlags) error {
 	if a.Format == print.AsJSON || a.Format == print.AsJSONL {
 		return a.Object(got)
 	}
-	var story replay.Story
-	if err := json.Unmarshal(got.Story, &story); err != nil {
+	story, o, err := readReplay(a, &got)
+	if err != nil {
 		return err
 	}
-	o := narrative.Options{Lang: a.Lang(), Zone: a.Zones.Of(story.Merchant), Customer: got.Customer, Phones: got.Phones, Logins: got.Logins, AllChecks: f.checks, Compensation: got.Compensation}
+	o.AllChecks = f.checks
 	if f.html {
-		return narrative.HTML(a.Out, &story, o)
+		return narrative.HTML(a.Out, story, o)
 	}
-	v := narrative.Of(&story, o)
+	v := narrative.Of(story, o)
 	steps := print.Listing[narrative.Step]{
 		Name: "events", Rows: print.Each(v.Steps),
 		Columns: []print.Column[narrative.Step]{

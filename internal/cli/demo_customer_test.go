@@ -56,7 +56,7 @@ func (s *running) browseLinks(t *testing.T) {
 	for link, wanted := range map[string][]string{
 		`as=owner`:   {`id="sample"`, `class="chart"`},
 		`/cases/\S+`: {`class="complaint"`, "¥7.00"},
-		`/replay`:    {"CT481313"},
+		`/replay`:    {"CT481287", "¥20.00"},
 		`/report\S+`: {"£19,358.57", "£15,587.30", "24.2%", ">1,524<", ">0.39%<", ">REGENCY CAKESTAND 3 TIER<", "£690.90"},
 	} {
 		jar, err := cookiejar.New(nil)

@@ -5,14 +5,18 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
-// commonCommands are what amends prints without arguments, in the order in which a new user needs them.
-var commonCommands = []string{
-	"demo", "serve", "request", "confirm", "approve", "payouts", "orders", "wallet", "stats", "export", "backup", "doctor",
-}
+// What amends --help lists, in the order in which a new user needs it.
+var (
+	commonCommands = []string{
+		"demo", "serve", "request", "inbox", "confirm", "approve", "payouts", "orders", "disputes", "audit", "wallet", "stats", "export", "backup", "doctor",
+	}
+	commonFlags = []string{"home", "merchant", "lang", "output"}
+)
 
-// firstPayout is the example with which amends --help begins. It has the README's commands.
+// firstPayout is the example with which amends --help begins. It has the commands that the demo prints.
 const firstPayout = `  # Start the demo, and make a first payout from a second terminal.
   amends demo
   export AMENDS_HOME=demo-data AMENDS_MERCHANT=corner-shop
@@ -24,17 +28,49 @@ const firstPayout = `  # Start the demo, and make a first payout from a second t
   # Or set up your own shop in the browser.
   amends serve --home shop-data`
 
+// setHelp makes the root's help the short one, and adds amends help --all.
+func setHelp(root *cobra.Command) {
+	var all bool
+	root.InitDefaultHelpCmd()
+	for _, cmd := range root.Commands() {
+		if cmd.Name() == "help" {
+			cmd.Flags().BoolVar(&all, "all", false, "list all commands and global flags")
+		}
+	}
+	full := root.HelpFunc()
+	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
+		if cmd == root && !all {
+			fmt.Fprint(cmd.OutOrStdout(), shortHelp(root))
+			return
+		}
+		cmd.Flags().VisitAll(func(f *pflag.Flag) {
+			if f.Value.Type() == "bool" {
+				f.Value = plainSwitch{f.Value}
+			}
+		})
+		full(cmd, args)
+	})
+}
+
+// plainSwitch hides a value's method IsBoolFlag, for which pflag prints [=true|false] after the flag's name.
+type plainSwitch struct{ pflag.Value }
+
 func shortHelp(root *cobra.Command) string {
 	summaries := map[string]string{}
 	for _, cmd := range root.Commands() {
 		summaries[cmd.Name()] = cmd.Short
 	}
 	var help strings.Builder
-	fmt.Fprintf(&help, "%s\n\nUsage:\n  amends [command]\n\nCommon commands:\n", root.Long)
+	fmt.Fprintf(&help, "%s\n\nUsage:\n  amends [command]\n\nExamples:\n%s\n\nCommon commands:\n", root.Long, root.Example)
 	for _, name := range commonCommands {
 		fmt.Fprintf(&help, "  %-9s %s\n", name, summaries[name])
 	}
-	help.WriteString("\nUse \"amends --help\" for all commands, and \"amends [command] --help\" for one.\n")
+	var flags pflag.FlagSet
+	for _, name := range commonFlags {
+		flags.AddFlag(root.PersistentFlags().Lookup(name))
+	}
+	fmt.Fprintf(&help, "\nCommon flags:\n%s\n", flags.FlagUsages())
+	help.WriteString("Use \"amends help --all\" for all commands and flags, and \"amends [command] --help\" for one command.\n")
 	return help.String()
 }
 

@@ -30,6 +30,7 @@ func (a *app) execute(ctx context.Context, args []string) int {
 		fmt.Fprint(a.Out, shortHelp(root))
 		return problem.ExitOK
 	}
+	setHelp(root)
 	root.SetArgs(args)
 	root.SetIn(a.In)
 	root.SetOut(a.Out)
@@ -107,7 +108,7 @@ func (a *app) root() *cobra.Command {
 		run.BackupCommand(), run.RestoreCommand(take.GuideRecovery), take.RecoverCommand(), run.HistoryCommand(), run.AnewCommand(), run.StoreCommand(), run.ProjectionsCommand(),
 		run.ClockCommand(), run.BenchCommand(),
 	)
-	addGroup(root, "Demo and historical data", run.DemoCommand(printReplay), run.BackfillCommand(), run.SimulateCommand())
+	addGroup(root, "Demo and historical data", run.DemoCommand(replaySummary), run.BackfillCommand(), run.SimulateCommand())
 	root.AddCommand(a.manCommand(), a.versionCommand())
 	addAliasesAndExamples(root)
 	return root

@@ -27,7 +27,6 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/poll"
 	"github.com/amends-ledger/amends/internal/node"
 	"github.com/amends-ledger/amends/internal/problem"
-	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 // patience bounds what a test waits for: minutes on a machine that is busy.
@@ -44,7 +43,7 @@ var liveShop = sync.OnceValues(func() (folder string, err error) {
 	if err != nil {
 		return folder, err
 	}
-	err = demo.Stock(ctx, h, m, texts.In("en"), time.Time{})
+	err = demo.Stock(ctx, h, m, "en", time.Time{})
 	return folder, errors.Join(err, m.Close(), demo.WriteLogins(ctx, h, nil))
 })
 

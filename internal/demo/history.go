@@ -13,6 +13,7 @@ import (
 	"github.com/amends-ledger/amends/internal/node"
 	"github.com/amends-ledger/amends/internal/orders"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
+	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/texts"
 	"github.com/amends-ledger/amends/ledger"
 	"github.com/amends-ledger/amends/rails/sandbox"
@@ -22,8 +23,9 @@ const (
 	// historyDays give this month the whole month before to compare with.
 	historyDays = 63
 	day         = 24 * time.Hour
-	// disputedKey gives the disputed payout a number that a later run can link to.
+	// These keys give the disputed payouts numbers that a later run can link to.
 	disputedKey = "demo:sample:disputed"
+	settledKey  = "demo:sample:settled"
 	// regularEvery so many payouts go to one customer, who stays within the policy's 3 in 30 days.
 	regularEvery = 21
 	// payTimeout limits the wait for the sandbox rail, which normally pays within milliseconds.
@@ -31,19 +33,20 @@ const (
 )
 
 // StockWithHistory is Stock, and gives a new shop nine weeks of sample payouts, a pending
-// approval, a break, a dispute and an unpaid customer. A shop that exists keeps the history that it has.
-// Its invented names and notes are in the language of words.
-func StockWithHistory(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Language) error {
+// approval, a break, a settled and an open dispute, and an unpaid customer. A shop that exists keeps
+// the history that it has. Its invented names and notes are in the given language.
+func StockWithHistory(ctx context.Context, h datadir.Home, m *node.Node, lang explain.Lang) error {
 	exists := false
 	if err := m.Ledger.View(ctx, Shop, func(shop *domain.Merchant) { exists = shop.Registered }); err != nil {
 		return err
 	}
 	if exists {
-		return Stock(ctx, h, m, words, time.Time{})
+		return Stock(ctx, h, m, lang, time.Time{})
 	}
+	words := texts.In(string(lang))
 	s := &sampler{m: m, words: words, agent: words.Say("demo.sample.agent"), now: m.Time.Now().UTC().Truncate(time.Second)}
 	opened := s.now.Add(-(historyDays + 2) * day) // a phone needs a day before it is exempt from codes
-	if err := Stock(ctx, h, m, words, opened); err != nil {
+	if err := Stock(ctx, h, m, lang, opened); err != nil {
 		return err
 	}
 	if err := s.write(ctx, h, opened); err != nil {
@@ -90,7 +93,8 @@ func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) e
 	}
 	paid, pending := all[:len(all)-1], all[len(all)-1]
 	returned, disputed, differing := len(paid)-4, len(paid)-5, len(paid)-8
-	paid[disputed].key = disputedKey
+	settled := len(paid) - 7 // the last of its day, which leaves time for the case
+	paid[disputed].key, paid[settled].key = disputedKey, settledKey
 	numbers := make([]string, len(paid))
 	for i, one := range paid {
 		if numbers[i], err = s.request(ctx, one); err != nil {
@@ -98,6 +102,11 @@ func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) e
 		}
 		if err := s.awaitPayment(ctx); err != nil {
 			return err
+		}
+		if i == settled {
+			if err := s.settleDispute(ctx, one, numbers[i]); err != nil {
+				return err
+			}
 		}
 	}
 	at := paid[differing].at
@@ -122,6 +131,29 @@ func (s *sampler) write(ctx context.Context, h datadir.Home, opened time.Time) e
 	pending.at = time.Time{} // after the steps above
 	_, err = s.request(ctx, pending)
 	return err
+}
+
+// settleDispute lets the customer of a paid sample complain that they were promised more, and get the rest.
+func (s *sampler) settleDispute(ctx context.Context, first sample, payout string) error {
+	const promised = 20_00 // as the complaint says
+	rest := yuan(promised - first.terms.Money.Minor)
+	if err := s.do(ctx, samplePlatform, first.at.Add(time.Hour), domain.OpenDispute{
+		Payout: payout, Kind: domain.DisputeUnderpaid, Side: domain.SideCustomer, Claimed: &rest, Why: s.words.Say("demo.sample.promised"),
+	}); err != nil {
+		return err
+	}
+	second := sample{at: first.at.Add(2 * time.Hour), agent: first.agent, terms: first.terms}
+	second.terms.Money, second.terms.Earlier = rest, payout
+	followUp, err := s.request(ctx, second)
+	if err != nil {
+		return err
+	}
+	if err := s.awaitPayment(ctx); err != nil {
+		return err
+	}
+	return s.do(ctx, samplePlatform, first.at.Add(3*time.Hour), domain.ResolveDispute{
+		Dispute: domain.DisputeID(payout, 1), Payout: payout, Outcome: domain.DisputeUpheld, FollowUp: followUp, Reason: s.words.Say("demo.sample.ruling"),
+	})
 }
 
 // placeOrders stores an order for each sample and returns the samples, oldest first. The last
@@ -230,14 +262,21 @@ func (s *sampler) awaitPayment(ctx context.Context) error {
 	}
 }
 
-// SampleCase returns the ID of the sample dispute, or "" if an earlier release made the shop.
-func SampleCase(ctx context.Context, m *node.Node) (id string, err error) {
-	command, _ := commandid.Of(nil, domain.MerchantStream(Shop), disputedKey)
-	no := domain.PayoutNo(command)
-	err = m.Ledger.ViewPayouts(ctx, Shop, []string{no}, func(shop *domain.Merchant) {
-		if shop.Payouts[no] != nil {
-			id = domain.DisputeID(no, 1)
+// Disputed has the numbers of the sample shop's disputed payouts. One is "" if an earlier release made the shop without it.
+type Disputed struct{ Open, Settled string }
+
+// DisputedPayouts finds the payouts of the sample disputes.
+func DisputedPayouts(ctx context.Context, m *node.Node) (d Disputed, err error) {
+	for key, found := range map[string]*string{disputedKey: &d.Open, settledKey: &d.Settled} {
+		command, _ := commandid.Of(nil, domain.MerchantStream(Shop), key)
+		no := domain.PayoutNo(command)
+		if err := m.Ledger.ViewPayouts(ctx, Shop, []string{no}, func(shop *domain.Merchant) {
+			if shop.Payouts[no] != nil {
+				*found = no
+			}
+		}); err != nil {
+			return d, err
 		}
-	})
-	return id, err
+	}
+	return d, nil
 }

@@ -10,8 +10,9 @@ import (
 	"github.com/amends-ledger/amends/internal/config/datadir"
 	"github.com/amends-ledger/amends/internal/node"
 	"github.com/amends-ledger/amends/internal/orders"
-	"github.com/amends-ledger/amends/internal/policy"
+	"github.com/amends-ledger/amends/internal/policy/defaults"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
+	"github.com/amends-ledger/amends/internal/text/explain"
 	"github.com/amends-ledger/amends/internal/text/texts"
 	"github.com/amends-ledger/amends/ledger"
 )
@@ -37,12 +38,13 @@ const (
 
 // Stock creates whatever the demo's shop lacks, and dates its orders yesterday, because an order that
 // is too old gets no payout. opened is when the shop opened; zero is now.
-func Stock(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Language, opened time.Time) error {
+func Stock(ctx context.Context, h datadir.Home, m *node.Node, lang explain.Lang, opened time.Time) error {
+	words := texts.In(string(lang))
 	phones, err := m.Vault.Issue(ctx, vault.Phone, "13800138000", "13900139001")
 	if err != nil {
 		return err
 	}
-	p := policy.Marketplace(currency)
+	p := defaults.BuiltinPolicyIn(currency, lang)
 	platform, owner := domain.Actor{Role: domain.RolePlatform, ID: "demo"}, domain.Actor{Role: domain.RoleOwner, ID: Owner}
 	for _, step := range []struct {
 		key      string
@@ -52,7 +54,7 @@ func Stock(ctx context.Context, h datadir.Home, m *node.Node, words *texts.Langu
 	}{
 		{"policy", "", platform, domain.PublishPolicy{Name: policyName, Policy: p}},
 		{"register", Shop, platform, domain.RegisterMerchant{
-			Profile: domain.Profile{Name: words.Say("demo.sample.shop"), Mode: "POP-SOP", SelfAfterSales: true, WalletOpen: true, Zone: "Asia/Shanghai", Currency: currency, Policy: policyName},
+			Profile: domain.Profile{Name: words.Say("demo.sample.shop"), Zone: "Asia/Shanghai", Currency: currency, Policy: policyName},
 			Owner:   domain.Operator{ID: Owner, Phone: phones[0]},
 		}},
 		{"open", Shop, owner, domain.OpenService{Agreement: p.AgreementVersion}},

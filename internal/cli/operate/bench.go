@@ -35,7 +35,7 @@ func (a *App) BenchCommand() *cobra.Command {
 			"runs three short rounds in under a minute; --full uses ten million events and needs many minutes and\n" +
 			"several GB of disk.\n\n" +
 			"The benchmark runs in a temporary directory and touches no ledger. Missed targets are reported but\n" +
-			"are not an error. docs/benchmarks.md describes the baselines.",
+			"are not an error. docs/benchmarks.md has the published results and their method.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			tune.FavorThroughput()
 			ctx, cancel := a.Bounded(cmd.Context())

@@ -39,29 +39,33 @@ const demoMerchant = "France"
 func (a *App) DemoCommand(replay Replayer) *cobra.Command {
 	var serve, tables bool
 	cmd := &cobra.Command{
-		Use: "demo", Short: "Create a demo ledger from real retail data and serve it", Args: cobra.NoArgs,
-		Long: "Create a demo ledger from a year of a UK retailer's real orders and credits, in the directory\n" + demo.Home + " (or --home), and print its totals. The data is built in. In a terminal, the command then\n" +
-			"serves the ledger locally with a sample shop, and prints links that log in to the console.\n" +
-			"Otherwise it prints the replay of a disputed payout, and commands to try.\n" +
+		Use: "demo", Short: "Create a demo ledger with a sample shop and serve it", Args: cobra.NoArgs,
+		Long: "Create a demo ledger in the directory " + demo.Home + " (or --home), with a sample shop and a year of a UK\n" +
+			"retailer's real orders and credits. The data is built in. In a terminal, the command then serves the\n" +
+			"ledger locally, and prints links that log in to the console. Otherwise it prints commands to try.\n" +
 			"Rerunning it changes nothing. Payouts use the sandbox rail, so no real money moves.",
 	}
 	cmd.Flags().BoolVar(&serve, "serve", false, "serve the ledger afterwards (default true in a terminal)")
-	cmd.Flags().BoolVar(&tables, "tables", false, "also print outcomes, wallets and the histories of two requests")
+	cmd.Flags().BoolVar(&tables, "tables", false, "also print the retail year's outcomes, wallets and the histories of two requests")
 	cmd.Flags().String("listen", demoListen, "`address` to listen on; if the port is in use, the next free port is used")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if !cmd.Flags().Changed("serve") {
 			serve = a.Format == print.AsTable && print.IsTerminal(a.In) && print.IsTerminal(a.Out)
 		}
-		dispute, err := a.demo(cmd.Context(), tables)
+		tour, err := a.demo(cmd.Context(), tables)
 		if err != nil {
 			return demoOpen(err)
 		}
+		if !serve && a.Format != print.AsTable {
+			return nil
+		}
+		if tour.replay, err = a.replaySettled(cmd.Context(), replay, tour.disputed.Settled); err != nil {
+			return err
+		}
 		if serve {
-			return a.openDemo(cmd.Context(), a.Settings.Text("serve.listen"))
+			return a.openDemo(cmd.Context(), a.Settings.Text("serve.listen"), tour)
 		}
-		if a.Format == print.AsTable {
-			return a.endDemo(cmd.Context(), replay, dispute)
-		}
+		a.endDemo(tour)
 		return nil
 	}
 	return cmd
@@ -71,14 +75,21 @@ func (a *App) DemoCommand(replay Replayer) *cobra.Command {
 // tried for the other.
 const demoListen = "127.0.0.1:8787"
 
-// demo fills the ledger, prints its totals, and returns the ID of the sample dispute.
-func (a *App) demo(ctx context.Context, tables bool) (dispute string, err error) {
+// demoTour is what the demo points out in its ledger.
+type demoTour struct {
+	disputed      demo.Disputed
+	replay        []string // of the settled dispute
+	retailPayouts int
+}
+
+// demo fills the ledger, and prints the retail year's figures if they were asked for.
+func (a *App) demo(ctx context.Context, tables bool) (tour demoTour, err error) {
 	if a.Home == "" {
 		a.Home = demo.Home
 	}
 	in, err := a.load(backfill.Files{Open: openCarried, Plan: dataset.DemoPlan})
 	if err != nil {
-		return "", err
+		return tour, err
 	}
 	ctx, cancel := a.Bounded(ctx)
 	defer cancel()
@@ -96,24 +107,23 @@ func (a *App) demo(ctx context.Context, tables bool) (dispute string, err error)
 		if err := demo.StoreRetailOrders(ctx, h, m, in); err != nil {
 			return err
 		}
-		if err := demo.StockWithHistory(ctx, h, m, a.Words); err != nil {
+		if err := demo.StockWithHistory(ctx, h, m, a.Lang()); err != nil {
 			return err
 		}
-		dispute, err = demo.SampleCase(ctx, m)
+		tour.disputed, err = demo.DisputedPayouts(ctx, m)
 		return err
 	})
 	if err != nil {
-		return "", err
+		return tour, err
 	}
-	if a.Format != print.AsTable {
-		return dispute, a.printResult(in, result)
+	tour.retailPayouts = result.Outcomes[backfill.Accepted].Count
+	switch {
+	case a.Format != print.AsTable:
+		return tour, a.printResult(in, result)
+	case tables:
+		return tour, a.printDemoTables(a.Out, in, result, tell)
 	}
-	a.printDemoTotals(a.Out, in, result)
-	if !tables {
-		fmt.Fprintln(a.Out, a.Words.Say("demo.more"))
-		return dispute, nil
-	}
-	return dispute, a.printDemoTables(a.Out, in, result, tell)
+	return tour, nil
 }
 
 // demoOpener opens the demo's ledger. It refuses one that another plan has filled, whose payouts would be made twice.
@@ -185,29 +195,13 @@ func pickStory(ctx context.Context, s *call.Session, f records.Filter, fits func
 // demoLines is how many lines a list of the report shows.
 const demoLines = 8
 
-// printDemoTotals is short, so that the links fit on the same screen.
-func (a *App) printDemoTotals(w io.Writer, in *backfill.Input, r *backfill.Result) {
-	paint := a.Painter(w)
-	paid, refused := r.Outcomes[backfill.Accepted], backfill.Figure{Sum: domain.Money{Currency: in.Currency}}
-	for outcome, f := range r.Outcomes {
-		if outcome != backfill.Accepted {
-			refused.Count += f.Count
-			refused.Sum.Minor += f.Sum.Minor
-		}
-	}
-	fmt.Fprintln(w, paint.Bold(a.Words.Say("demo.title")))
-	fmt.Fprintln(w, a.Words.Say("demo.requests", "n", len(in.Rows), "merchants", len(in.Merchants),
-		"from", in.Rows[0].At.Format(time.DateOnly), "to", in.Rows[len(in.Rows)-1].At.Format(time.DateOnly)))
-	fmt.Fprintf(w, "  %-7s  %5d  %14v\n", a.Words.Say("demo.paid"), paid.Count, paid.Sum)
-	fmt.Fprintf(w, "  %-7s  %5d  %14v\n", a.Words.Say("demo.refused"), refused.Count, refused.Sum)
-	fmt.Fprintln(w, a.Words.Say("demo.refused.why"))
-	appended := a.Words.Say("backfill.appended", "n", print.Number(r.Events), "seconds", fmt.Sprintf("%.1f", r.Seconds))
-	fmt.Fprintln(w, a.Words.Say("demo.stored", "appended", appended, "directory", a.Home, "rail", paint.Good(a.Words.Say("demo.rail"))))
-}
-
 func (a *App) printDemoTables(w io.Writer, in *backfill.Input, r *backfill.Result, d demoReport) error {
 	paint := a.Painter(w)
 	title := func(s string) { fmt.Fprintf(w, "\n%s\n\n", paint.Bold(s)) }
+	fmt.Fprintln(w, paint.Bold(a.Words.Say("demo.title")))
+	fmt.Fprintln(w, a.Words.Say("demo.requests", "n", len(in.Rows), "merchants", len(in.Merchants),
+		"from", in.Rows[0].At.Format(time.DateOnly), "to", in.Rows[len(in.Rows)-1].At.Format(time.DateOnly)))
+	fmt.Fprintln(w, a.Words.Say("demo.refused.why"))
 	title(a.Words.Say("demo.outcomes"))
 	a.reportOutcomes(w, r)
 	title(a.Words.Say("demo.wallets"))
@@ -224,6 +218,7 @@ func (a *App) printDemoTables(w io.Writer, in *backfill.Input, r *backfill.Resul
 			return err
 		}
 	}
+	fmt.Fprintln(w)
 	return nil
 }
 

@@ -1,10 +1,10 @@
 package operate
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/cli/call"
 	"github.com/amends-ledger/amends/internal/demo"
 	"github.com/amends-ledger/amends/internal/problem"
@@ -12,32 +12,48 @@ import (
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// Replayer prints a payout's replay, as amends audit replay does.
-type Replayer func(ctx context.Context, s *call.Session, payout string) error
+// Replayer returns the summary of a payout's replay, in the words of amends audit replay.
+type Replayer func(ctx context.Context, s *call.Session, merchant, payout string) ([]string, error)
 
-// endDemo takes the place of the links if the demo is not served. The demo directory of an
-// earlier release may have no dispute to replay.
-func (a *App) endDemo(ctx context.Context, replay Replayer, dispute string) error {
-	title := func(key string) { fmt.Fprintf(a.Out, "\n%s\n\n", a.Painter(a.Out).Bold(a.Words.Say(key))) }
-	var commands []string
-	if payout := domain.PayoutOfDispute(dispute); payout != "" {
-		title("demo.replay")
-		a.Merchant = demo.Shop
-		ctx, cancel := a.Bounded(ctx)
-		defer cancel()
-		needs := call.Needs{Views: []string{records.Name, wallet.Name}, Items: true}
-		if err := a.DialHome(ctx, needs, func(ctx context.Context, s *call.Session) error { return replay(ctx, s, payout) }); err != nil {
-			return err
-		}
-		commands = []string{"audit replay " + payout + " --checks", "payouts show " + payout}
+// replaySettled returns no lines for the demo directory of an earlier release, which has no settled dispute.
+func (a *App) replaySettled(ctx context.Context, replay Replayer, payout string) (lines []string, err error) {
+	if payout == "" {
+		return nil, nil
 	}
-	title("demo.commands")
+	ctx, cancel := a.Bounded(ctx)
+	defer cancel()
+	needs := call.Needs{Views: []string{records.Name, wallet.Name}, Items: true}
+	err = a.DialHome(ctx, needs, func(ctx context.Context, s *call.Session) (err error) {
+		lines, err = replay(ctx, s, demo.Shop, payout)
+		return err
+	})
+	return lines, err
+}
+
+// printTour prints the settled dispute, and the sentence about the retail year.
+func (a *App) printTour(tour demoTour) {
+	if len(tour.replay) > 0 {
+		fmt.Fprintf(a.Out, "\n%s\n", a.Painter(a.Out).Bold(a.Words.Say("demo.replay")))
+	}
+	for _, line := range tour.replay {
+		fmt.Fprintf(a.Out, "  %s\n", line)
+	}
+	fmt.Fprintf(a.Out, "\n%s\n", a.Words.Say("demo.retail", "n", tour.retailPayouts))
+}
+
+// endDemo prints commands in place of the links, if the demo is not served.
+func (a *App) endDemo(tour demoTour) {
 	home := " --home " + problem.Quoted(a.Home)
+	fmt.Fprintln(a.Out, a.Words.Say("demo.browse", "command", program()+" demo --serve"+home))
+	a.printTour(tour)
+	var commands []string
+	if payout := cmp.Or(tour.disputed.Settled, tour.disputed.Open); payout != "" {
+		commands = []string{"audit replay " + payout + " --checks", "disputes ls --state open --merchant " + demo.Shop}
+	}
+	fmt.Fprintf(a.Out, "\n%s\n", a.Painter(a.Out).Bold(a.Words.Say("demo.commands")))
 	for _, command := range append(commands, demoQueries...) {
 		fmt.Fprintf(a.Out, "  %s %s%s\n", program(), command, home)
 	}
-	fmt.Fprintf(a.Out, "\n%s\n", a.Words.Say("demo.browse", "command", program()+" demo --serve"+home))
-	return nil
 }
 
 var demoQueries = []string{

@@ -18,7 +18,7 @@ import (
 
 // openDemo serves the demo's ledger until it is told to stop. It is for this machine
 // alone, as serve is without TLS.
-func (a *App) openDemo(ctx context.Context, listen string) error {
+func (a *App) openDemo(ctx context.Context, listen string, tour demoTour) error {
 	h := datadir.Home(a.Home)
 	if err := demo.WriteLogins(ctx, h, a.Clock); err != nil {
 		return err
@@ -42,11 +42,7 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 		if err != nil {
 			return err
 		}
-		dispute, err := demo.SampleCase(ctx, s.Node)
-		if err != nil {
-			return err
-		}
-		a.tellService(h, s.Address, listen, dispute, n)
+		a.tellService(h, s.Address, listen, tour, n)
 		return nil
 	}
 	return a.serve(ctx, o)
@@ -57,7 +53,7 @@ func (a *App) openDemo(ctx context.Context, listen string) error {
 const retailReport = console.Root + "/report?merchant=United%2BKingdom%26from=2011-06-01%26to=2011-11-30%26by=item"
 
 // tellService says where the service is and what to paste.
-func (a *App) tellService(h datadir.Home, address, wanted, dispute string, order int) {
+func (a *App) tellService(h datadir.Home, address, wanted string, tour demoTour, order int) {
 	paint := a.Painter(a.Out)
 	say := func(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }
 	login := address + console.Root + "/demo?as="
@@ -65,17 +61,20 @@ func (a *App) tellService(h datadir.Home, address, wanted, dispute string, order
 		say("  %s%s%s", name, strings.Repeat(" ", max(width-print.Width(name), 1)), value)
 	}
 	const linkColumn, factColumn = 26, 11
-	say("\n%s", paint.Bold(a.Words.Say("demo.open")))
+	say("%s", paint.Bold(a.Words.Say("demo.open")))
 	row(a.Words.Say("demo.open.owner"), linkColumn, login+"owner")
 	row(a.Words.Say("demo.open.agent"), linkColumn, login+"agent")
 	row(a.Words.Say("demo.open.ticket"), linkColumn, address+demo.AfterSalesPath)
 	row(a.Words.Say("demo.open.customer"), linkColumn, address+demo.CustomerPath)
-	if dispute != "" {
-		pages := login + "platform&to=" + console.Root
-		row(a.Words.Say("demo.open.dispute"), linkColumn, pages+"/cases/"+dispute)
-		row(a.Words.Say("demo.open.replay"), linkColumn, pages+"/records/"+domain.PayoutOfDispute(dispute)+"/replay")
+	pages := login + "platform&to=" + console.Root
+	if payout := tour.disputed.Open; payout != "" {
+		row(a.Words.Say("demo.open.dispute"), linkColumn, pages+"/cases/"+domain.DisputeID(payout, 1))
 	}
-	row(a.Words.Say("demo.open.retail"), linkColumn, login+"platform&to="+retailReport)
+	if payout := tour.disputed.Settled; payout != "" {
+		row(a.Words.Say("demo.open.replay"), linkColumn, pages+"/records/"+payout+"/replay")
+	}
+	a.printTour(tour)
+	say("  %s", login+"platform&to="+retailReport)
 	say("\n%s", paint.Bold(a.Words.Say("demo.terminal")))
 	for _, line := range payLines(h, order) {
 		say("%s", line)
@@ -90,7 +89,7 @@ func (a *App) tellService(h datadir.Home, address, wanted, dispute string, order
 	say("%s", a.Words.Say("demo.stop"))
 }
 
-// payLines are the lines that pay something. The README has those of the first order; a
+// payLines are the lines that pay something. amends --help has those of the first order; a
 // test compares them.
 func payLines(h datadir.Home, order int) []string {
 	return []string{

@@ -27,7 +27,8 @@ func (a *App) ServeCommand() *cobra.Command {
 			"With --domain it serves that name over HTTPS, and obtains and renews the certificate.\n\n" +
 			"On an empty ledger it prints a single-use link that creates the first administrator.\n\n" +
 			"Requests need a token from amends token issue or an identity provider, except for /healthz, /readyz,\n" +
-			"/metrics, /openapi.json, /docs and /manual. Without TLS, the server listens only on loopback addresses. Run\n" +
+			"/openapi.json, /docs and /manual. /metrics needs a key with read-metrics; only a sandbox answers a\n" +
+			"direct local request without one. Without TLS, the server listens only on loopback addresses. Run\n" +
 			"amends config reference for all settings.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			o := a.serving()
