@@ -2,6 +2,7 @@ package projections_test
 
 import (
 	"context"
+	"encoding/csv"
 	"fmt"
 	"os"
 	"sync"
@@ -22,7 +23,7 @@ type testCode struct{}
 
 func (testCode) Code(ledger.CodeInput) string { return "123456" }
 
-// Four commands append events to a log, and four views are built from it.
+// Commands append events to a log, views are built from it, and the paid payout is exported.
 func Example() {
 	ctx := context.Background()
 	dir := must(os.MkdirTemp("", "amends"))
@@ -51,7 +52,7 @@ func Example() {
 	})
 	do(platform, "top-up", domain.CreditWallet{Money: cny(500_00), Reference: "bank-1"})
 
-	// The four commands. To pay, a processor then sends SubmitPayout and RecordPaid, as amends.Open does.
+	// The four commands: OpenService, SetQuota, RequestPayout and ConfirmSMS.
 	opened := do(owner, "open", domain.OpenService{Agreement: "1.1"})
 	do(owner, "add", domain.AddAgent{Agent: domain.Operator{ID: "amy", Phone: domain.Subject{Pseudonym: "ph_2"}}})
 	do(owner, "grant", domain.GrantPermissions{Agent: "amy", Permissions: []string{"view", "initiate", "export"}})
@@ -62,7 +63,12 @@ func Example() {
 	}
 	requested := do(amy, "ticket-1", domain.RequestPayout{PayoutTerms: terms})
 	confirmed := do(amy, "code-1", domain.ConfirmSMS{Payout: requested.Payout(), Code: "123456"})
-	for _, r := range []ledger.Receipt{opened, limited, requested, confirmed} {
+
+	// A processor records that it submits the payout, calls your payment provider, and records the result.
+	processor := domain.Actor{Role: domain.RoleProcessor}
+	do(processor, "submit-1", domain.SubmitPayout{Payout: requested.Payout(), Rail: "bank"})
+	paid := do(processor, "paid-1", domain.RecordPaid{Payout: requested.Payout(), RailID: "TX-1"})
+	for _, r := range []ledger.Receipt{opened, limited, requested, confirmed, paid} {
 		var names []string
 		for _, e := range r.Events {
 			names = append(names, domain.TypeName(e))
@@ -71,6 +77,15 @@ func Example() {
 	}
 	terms.Money = cny(90_00) // more than the order's total
 	do(amy, "ticket-2", domain.RequestPayout{PayoutTerms: terms})
+
+	// A view of your own is a fold over the log.
+	byReason := map[string]int64{}
+	for stored, err := range store.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
+		if e, ok := must(projections.Decode(must(stored, err))).Body.(domain.PayoutRequested); ok {
+			byReason[e.Reason] += e.Money.Minor
+		}
+	}
+	fmt.Println("requested:", byReason)
 
 	// The three views. Amounts are in fen.
 	db := must(projections.OpenMemory(projections.Options{}))
@@ -86,29 +101,25 @@ func Example() {
 	page, today := projections.PageOptions{}, requested.EffectiveAt
 	fmt.Println("available:", must(wallet.Balances(ctx, db, "m1", page)).Rows[0].Available)
 	fmt.Println("quota used:", must(quota.Standings(ctx, db, quota.Filter{Merchant: "m1"}, today, page)).Rows[0].Today.Used)
-	for _, r := range must(records.Find(ctx, db, records.Filter{Merchant: "m1"}, page)).Rows {
-		fmt.Println("record:", r.Status)
-	}
 
-	// A view of your own is a fold over the log.
-	byReason := map[string]int64{}
-	for stored, err := range store.ReadAll(ctx, 0, eventstore.Filter{}, 0) {
-		if e, ok := must(projections.Decode(must(stored, err))).Body.(domain.PayoutRequested); ok {
-			byReason[e.Reason] += e.Money.Minor
-		}
+	// The export: the paid records, as CSV.
+	rows := [][]string{{"order_no", "status", "amount", "reason", "requested_by", "rail_id"}}
+	for _, r := range must(records.Find(ctx, db, records.Filter{Merchant: "m1", Statuses: []string{"PAID"}}, page)).Rows {
+		rows = append(rows, []string{r.OrderNo, r.Status, cny(r.Amount).Amount(), r.Reason, r.RequestedBy, r.RailID})
 	}
-	fmt.Println("requested:", byReason)
+	must(0, csv.NewWriter(os.Stdout).WriteAll(rows))
 	// Output:
 	// [PolicyAdopted AgreementAccepted ServiceOpened]
 	// [QuotaSet]
 	// [PayoutRequested SMSChallengeIssued]
 	// [SMSAttempted SMSConfirmed PayoutAuthorized]
+	// [PayoutPaid]
 	// refused: ORDER_AMOUNT_EXCEEDED
+	// requested: map[shipping:1230]
 	// available: 48770
 	// quota used: 1230
-	// record: REFUSED
-	// record: AUTHORIZED
-	// requested: map[shipping:1230]
+	// order_no,status,amount,reason,requested_by,rail_id
+	// 1001,PAID,12.30,shipping,agent/amy,TX-1
 }
 
 func must[T any](v T, err error) T {
