@@ -24,9 +24,13 @@ import (
 // demoTimeout only ends a hang. Beside other tests, loading a year can outlast poll.Timeout.
 const demoTimeout = 15 * time.Minute
 
-var demoOpenOn = regexp.MustCompile(`(?m)^  service +(http://\S+)`)
+var (
+	demoOpenOn   = regexp.MustCompile(`(?m)^  service +(http://\S+)`)
+	demoPayLines = regexp.MustCompile(`(?m)^(export|bin/amends) .*`)
+	firstLink    = regexp.MustCompile(`http://\S+`)
+)
 
-// Every line of the README that is to be pasted works, as it is written there, beside
+// Every line of the README and of the demo that is to be pasted works, as it is written, beside
 // the demo that make demo ends with. Where something else on the machine has the
 // demo's port, the demo takes the next one, and the port in the lines with it.
 func TestReadmePage(t *testing.T) {
@@ -75,14 +79,17 @@ func TestReadmePage(t *testing.T) {
 			t.Errorf("%s has the commands %q, want %q", translation, got, lines)
 		}
 	}
-	curl := strings.Replace(lines[len(lines)-1], "http://127.0.0.1:8787", s.url, 1)
-	lines = lines[:len(lines)-1]
+	if len(lines) != 2 {
+		t.Fatalf("the README has the commands %q, want a replay and a request", lines)
+	}
+	replay, curl := lines[0], strings.Replace(lines[1], "http://127.0.0.1:8787", s.url, 1)
+	if links, _, _ := strings.Cut(s.out.String(), "\n\n"); !strings.HasSuffix(firstLink.FindString(links), "as=owner") {
+		t.Errorf("the demo does not open with the link to the sample shop:\n%s", s.out.String())
+	}
+	lines = demoPayLines.FindAllString(s.out.String(), -1)
 	for _, line := range lines {
-		if !strings.Contains(s.out.String(), "\n"+line+"\n") {
-			t.Errorf("the demo does not say the README's line %s", line)
-		}
 		if !strings.Contains(helpTree().Example, strings.TrimPrefix(line, "bin/")+"\n") {
-			t.Errorf("amends --help lacks the README's line %s", line)
+			t.Errorf("amends --help lacks the demo's line %s", line)
 		}
 	}
 	paste := func(lines ...string) string {
@@ -96,7 +103,9 @@ func TestReadmePage(t *testing.T) {
 		}
 		return string(out)
 	}
-	checkReadmeReplay(t, func(args string) string { return paste(lines[0], "bin/amends audit replay "+args) })
+	checkReadmeReplay(t, "README.md", s.out.String())
+	checkReadmeReplay(t, "README.md", paste(replay))
+	checkReadmeReplay(t, "README.zh-CN.md", paste(replay+" --lang zh-Hans"))
 	last := slices.IndexFunc(lines, func(line string) bool { return strings.Contains(line, "PAYOUT CODE") })
 	out := paste(lines[:last]...)
 	code := regexp.MustCompile(`(P[0-9A-Z]{10,}) .* ([0-9]{6}) `).FindStringSubmatch(out)
@@ -129,23 +138,17 @@ func TestReadmePage(t *testing.T) {
 	}
 }
 
-var readmeReplay = regexp.MustCompile("(?s)```text\n((?:Compensation for order|订单) .*?(P[0-9A-Z]{20}).*?)```")
+var readmeReplay = regexp.MustCompile("(?s)```text\n((?:Received|已收到).*?)```")
 
-// checkReadmeReplay requires that the demo prints every line of the READMEs' replay.
-func checkReadmeReplay(t *testing.T, replay func(args string) string) {
+// checkReadmeReplay requires that every line of a README's replay was printed.
+func checkReadmeReplay(t *testing.T, page, printed string) {
 	t.Helper()
-	for _, page := range readmePages {
-		shown := readmeReplay.FindStringSubmatch(readPage(t, page))
-		if shown == nil {
-			t.Fatalf("%s shows no replay", page)
-		}
-		args := shown[2]
-		if page == "README.zh-CN.md" {
-			args += " --lang zh-Hans"
-		}
-		if err := checkOutput("```output\n"+shown[1]+"```", replay(args)); err != nil {
-			t.Errorf("%s: %v", page, err)
-		}
+	shown := readmeReplay.FindStringSubmatch(readPage(t, page))
+	if shown == nil {
+		t.Fatalf("%s shows no replay", page)
+	}
+	if err := checkOutput("```output\n"+shown[1]+"```", printed); err != nil {
+		t.Errorf("%s: %v", page, err)
 	}
 }
 

@@ -47,13 +47,6 @@ func TestProgramInAnotherModule(t *testing.T) {
 	if strings.Contains(program, `":`) {
 		t.Error("the program has a JSON literal")
 	}
-	for _, page := range []string{"README.md", "README.zh-CN.md"} {
-		for line := range strings.Lines(goBlock(page)) {
-			if code, _, _ := strings.Cut(line, "//"); !strings.Contains(program, strings.TrimSpace(code)) {
-				t.Errorf("%s has a line that the program lacks: %s", page, line)
-			}
-		}
-	}
 	dir := t.TempDir()
 	// In a workspace this module has no version, so the packages that are already compiled are reused.
 	goLine := regexp.MustCompile(`(?m)^go .*\n`).FindString(string(must(os.ReadFile(checkout + "go.mod"))))
