@@ -22,7 +22,7 @@ func TestManualLinks(t *testing.T) {
 	}
 	list := consoletest.RequestManual(http.MethodGet, manual.Root).Body.String()
 	err := fs.WalkDir(os.DirFS("../../docs"), ".", func(name string, _ fs.DirEntry, err error) error {
-		if strings.HasSuffix(name, ".md") && !strings.Contains(list, manual.Root+name) {
+		if strings.HasSuffix(name, ".md") && name != "README.md" && !strings.Contains(list, manual.Root+name) {
 			t.Errorf("the list of pages lacks %s", name)
 		}
 		return err

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/net/html/atom"
 )
 
-// A form that edits stored values saves only what was edited: see the package's documentation. Both what
+// A form that edits stored values saves only what was edited: see package shell. Both what
 // it showed and what it would show now are read from the rendered form, so no field can be forgotten.
 
 // OriginalField has the values that a form was shown with. They tell what the person changed

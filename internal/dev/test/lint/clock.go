@@ -5,13 +5,16 @@ import (
 	"strings"
 )
 
-// clockedSuites are the test packages whose harness runs on clocktest's clock.
-var clockedSuites = []string{"api", "api_test", "client_test", "console", "mcp_test"}
+// clockedSuites are the test packages whose harness runs on clocktest's clock, besides those of the console.
+var clockedSuites = []string{"api", "api_test", "client_test", "mcp_test"}
 
 // checkTestClock finds tests that mix the machine's time with the harness's.
 func checkTestClock(t *Tree) (out []Finding) {
 	for _, f := range t.Files {
-		if f.Go == nil || !f.Test() || !slices.Contains(clockedSuites, f.Go.Name.Name) {
+		if f.Go == nil || !f.Test() {
+			continue
+		}
+		if !slices.Contains(clockedSuites, f.Go.Name.Name) && !under("internal/console", f.Dir()) {
 			continue
 		}
 		for i, line := range strings.Split(string(f.Text), "\n") {

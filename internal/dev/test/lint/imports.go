@@ -40,6 +40,10 @@ var layerRules = []layerRule{
 		deny: "internal/api eventstore ledger projections internal/orders internal/privacy/vault", allow: "internal/orders/article internal/orders/orderno internal/orders/shop",
 		why: "the console and its imports work through the API and its authorization",
 	},
+	{
+		from: "internal/console/screens internal/console/parts", deny: "internal/console/screens", tests: true,
+		why: "what two screens share belongs in internal/console/parts",
+	},
 }
 
 // checkImports applies layerRules and the order of the layers. Test helper packages (NAMEtest) may import anything.
