@@ -29,6 +29,11 @@ func OrShow(v *shell.Visit, show func(*shell.Visit) (any, error)) func(any, erro
 	}
 }
 
+// Acting is the Post of a page whose action says where to go next.
+func Acting(act, show func(*shell.Visit) (any, error)) func(*shell.Visit) (any, error) {
+	return func(v *shell.Visit) (any, error) { return OrShow(v, show)(act(v)) }
+}
+
 // OwnerPasswordField verifies the owner before a change to a second factor: app or phone.
 const OwnerPasswordField = "owner_password"
 

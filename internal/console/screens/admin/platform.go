@@ -20,8 +20,7 @@ import (
 // of their service, and the form for a new one.
 var platformHandler = shell.Handler{
 	Of: &shell.PlatformPage, Actions: []string{"register"},
-	Get:  showPlatform,
-	Post: func(v *shell.Visit) (any, error) { return parts.OrShow(v, showPlatform)(register(v)) },
+	Get: showPlatform, Post: parts.Acting(register, showPlatform),
 }
 
 type platformView struct {

@@ -18,8 +18,7 @@ import (
 var caseHandler = shell.Handler{
 	Of:      &shell.CasePage,
 	Actions: []string{"reply", "attach", "receipt", answerUphold, answerDismiss, answerStranger, "close_rest", "rest_elsewhere"},
-	Get:     showCase,
-	Post:    func(v *shell.Visit) (any, error) { return parts.OrShow(v, showCase)(actOnCase(v)) },
+	Get:     showCase, Post: parts.Acting(actOnCase, showCase),
 }
 
 // caseDocumentHandler is a printable document of a case: "file" or "copy".

@@ -42,11 +42,7 @@ var financeHandler = shell.Handler{
 		if err == nil {
 			return v.GoTo(parts.FinancePath(cmp.Or(v.PostFormValue("day"), v.URL.Query().Get("through"))))
 		}
-		view, failed := showFinance(v)
-		if failed != nil {
-			return nil, err
-		}
-		return view, err
+		return parts.OrShow(v, showFinance)(nil, err)
 	},
 }
 

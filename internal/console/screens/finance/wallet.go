@@ -24,11 +24,7 @@ var walletHandler = shell.Handler{
 		if err == nil {
 			return v.GoTo(shell.Root + "/wallet")
 		}
-		view, failed := showWallet(v)
-		if failed != nil {
-			return nil, err
-		}
-		return view, err
+		return parts.OrShow(v, showWallet)(nil, err)
 	},
 }
 

@@ -13,8 +13,7 @@ import (
 // accountHandler shows who is logged in, and manages their password, authenticator app and sessions.
 var accountHandler = shell.Handler{
 	Of: &shell.AccountPage, Actions: []string{"password", "enrol", "confirm", "end"},
-	Get:  showAccount,
-	Post: func(v *shell.Visit) (any, error) { return parts.OrShow(v, showAccount)(actOnAccount(v)) },
+	Get: showAccount, Post: parts.Acting(actOnAccount, showAccount),
 }
 
 type accountView struct {

@@ -15,8 +15,7 @@ import (
 // customer's personal data to an auditor.
 var evidenceHandler = shell.Handler{
 	Of: &shell.EvidencePage, Actions: []string{"download", "reveal", "reveal_file"},
-	Get:  showEvidence,
-	Post: func(v *shell.Visit) (any, error) { return parts.OrShow(v, showEvidence)(actOnEvidence(v)) },
+	Get: showEvidence, Post: parts.Acting(actOnEvidence, showEvidence),
 }
 
 type evidenceView struct {

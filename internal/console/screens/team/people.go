@@ -14,8 +14,7 @@ import (
 // peopleHandler lists every login, and invites owners and the platform's own staff.
 var peopleHandler = shell.Handler{
 	Of: &shell.PeoplePage, Actions: []string{"invite", "renew", "reset", "remove"},
-	Get:  showPeople,
-	Post: func(v *shell.Visit) (any, error) { return parts.OrShow(v, showPeople)(actOnPeople(v)) },
+	Get: showPeople, Post: parts.Acting(actOnPeople, showPeople),
 }
 
 type peopleView struct {

@@ -19,8 +19,7 @@ import (
 // today and this month; and up to which amount nobody needs a code.
 var teamHandler = shell.Handler{
 	Of: &shell.TeamPage, Actions: []string{"add", "exempt", "cover", "phone", "invite", "remove", "add_automated", "stop_agent"},
-	Get:  showTeam,
-	Post: func(v *shell.Visit) (any, error) { return parts.OrShow(v, showTeam)(actOnTeam(v)) },
+	Get: showTeam, Post: parts.Acting(actOnTeam, showTeam),
 }
 
 // agentsShown is how many agents are on a page.

@@ -19,8 +19,7 @@ import (
 // tokensHandler issues and revokes the API tokens of programs.
 var tokensHandler = shell.Handler{
 	Of: &shell.TokensPage, Actions: []string{"issue", "revoke"},
-	Get:  showTokens,
-	Post: func(v *shell.Visit) (any, error) { return parts.OrShow(v, showTokens)(actOnTokens(v)) },
+	Get: showTokens, Post: parts.Acting(actOnTokens, showTokens),
 }
 
 type tokensView struct {

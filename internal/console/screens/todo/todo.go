@@ -27,11 +27,7 @@ var todoHandler = shell.Handler{
 		if err == nil {
 			return v.GoTo(next)
 		}
-		view, failed := showTodo(v)
-		if failed != nil {
-			return nil, err
-		}
-		return view, err
+		return parts.OrShow(v, showTodo)(nil, err)
 	},
 }
 
