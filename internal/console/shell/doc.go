@@ -9,7 +9,7 @@
 //
 //	WalletPage = Page{Name: "wallet", Path: "/wallet", Needs: []string{"get-wallet"}}
 //
-// In its screen's package, add a handler and list it in screen.go:
+// In its screen's package, add a handler and list it in Screen:
 //
 //	var walletHandler = shell.Handler{
 //		Of: &shell.WalletPage,

@@ -1,7 +1,9 @@
+// Package admin has the administration of merchants, connections and the service.
 package admin
 
 import (
 	"cmp"
+	"embed"
 	"slices"
 	"strings"
 
@@ -16,12 +18,15 @@ import (
 	"github.com/amends-ledger/amends/internal/policy/provisional"
 )
 
+//go:embed templates
+var templates embed.FS
+
+// Screen is for console.Screens.
+var Screen = shell.Screen{Templates: templates, Handlers: []shell.Handler{connectionsHandler, connectHandler, goLiveHandler, healthHandler, settingsHandler, merchantHandler, notificationsHandler, platformHandler, privacyHandler, setupHandler, webhooksHandler, webhookHandler}}
+
 // platformHandler is the merchants of a platform, found by a part of their name or by the state
 // of their service, and the form for a new one.
-var platformHandler = shell.Handler{
-	Of: &shell.PlatformPage, Actions: []string{"register"},
-	Get: showPlatform, Post: parts.Acting(register, showPlatform),
-}
+var platformHandler = shell.Handler{Of: &shell.PlatformPage, Actions: []string{"register"}, Get: showPlatform, Post: parts.Acting(register, showPlatform)}
 
 type platformView struct {
 	Form      *display.Form
@@ -163,4 +168,41 @@ func inviteOwner(v *shell.Visit, merchant string) (any, error) {
 	}
 	v.TurnTo(about)
 	return parts.Invite(v, types.Membership{Role: string(domain.RoleOwner), Merchant: merchant}, shell.ShopsPath+display.Escape(merchant))
+}
+
+// settingsHandler lists the pages that are not for daily work.
+var settingsHandler = shell.Handler{
+	Of: &shell.SettingsPage,
+	Get: func(v *shell.Visit) (any, error) {
+		view := &settingsView{More: slices.DeleteFunc(v.Menu(), func(e shell.Entry) bool { return !e.UnderMore }), Developer: developerEntries(v)}
+		for _, s := range shell.SettingsSections {
+			pages := v.PagesOf(s)
+			if len(pages) == 0 {
+				continue
+			}
+			first := pages[0]
+			view.Sections = append(view.Sections, shell.Entry{Name: first.Name, Words: v.Say(first.Name + ".title"), About: v.Say("settings." + s.Name + ".about"), Href: shell.Root + first.Path})
+		}
+		return view, nil
+	},
+}
+
+type settingsView struct {
+	More      []shell.Entry // of the menu, for a phone
+	Sections  []shell.Entry
+	Developer []shell.Entry
+}
+
+// developerEntries is empty unless the person has a single shop.
+func developerEntries(v *shell.Visit) (all []shell.Entry) {
+	if !v.IsSingleShop() {
+		return nil
+	}
+	for _, p := range v.OpenPages(shell.DeveloperPages...) {
+		all = append(all, shell.Entry{Words: v.Say(p.Name + ".title"), Href: shell.Root + p.Path})
+	}
+	return append(all,
+		shell.Entry{Words: v.Say("team.automated.add"), Href: shell.Root + "/team?" + shell.DeveloperQuery + "=yes#automated"},
+		shell.Entry{Words: v.Say("health.views"), Href: shell.Root + "/platform/health?" + shell.DeveloperQuery + "=yes#views"},
+	)
 }

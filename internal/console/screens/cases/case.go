@@ -1,7 +1,9 @@
+// Package cases has disputes and their decisions.
 package cases
 
 import (
 	"cmp"
+	"embed"
 	"net/http"
 	"slices"
 
@@ -13,6 +15,12 @@ import (
 	"github.com/amends-ledger/amends/internal/console/shell"
 	"github.com/amends-ledger/amends/internal/dispute/narrative"
 )
+
+//go:embed templates
+var templates embed.FS
+
+// Screen is for console.Screens.
+var Screen = shell.Screen{Templates: templates, Handlers: []shell.Handler{caseHandler, caseDocumentHandler, casesHandler}}
 
 // caseHandler is one dispute case: what the ledger proves, what each side says, the attachments and the outcome.
 var caseHandler = shell.Handler{
@@ -275,4 +283,35 @@ func asShop(v *shell.Visit) client.Merchant {
 		return v.Merchant
 	}
 	return v.Owner.Merchant(v.Merchant.ID())
+}
+
+// casesHandler is the queue of dispute cases. Open ones are ordered by deadline, so overdue ones come first.
+var casesHandler = shell.Handler{Of: &shell.CasesPage, Get: showCases}
+
+type casesView struct {
+	Tabs       []display.Choice
+	State      string
+	Everywhere bool // the rows are those of all merchants
+	Cases      []parts.CaseRow
+	Pager      *display.Pager
+}
+
+func showCases(v *shell.Visit) (any, error) {
+	q := v.URL.Query()
+	state := parts.CaseStates[max(slices.Index(parts.CaseStates, q.Get("state")), 0)]
+	view := &casesView{Tabs: parts.CaseTabs(v, state), State: state, Everywhere: v.Caller.Merchant == ""}
+	found, err := v.Scope().DisputesPage(v.Context(), client.DisputeFilter{State: state}, client.Page{Limit: parts.CasesShown, Cursor: q.Get(shell.CursorParameter)})
+	if err != nil {
+		return nil, err
+	}
+	profiles := parts.MerchantProfiles{}
+	for _, d := range found.Disputes {
+		there := v
+		if view.Everywhere {
+			d.MerchantName, there = profiles.Visit(v, d.Merchant)
+		}
+		view.Cases = append(view.Cases, parts.NewCaseRow(there, d))
+	}
+	view.Pager = v.NewPager(found.Next)
+	return view, nil
 }

@@ -1,7 +1,9 @@
+// Package finance has the wallet and its reconciliation.
 package finance
 
 import (
 	"cmp"
+	"embed"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +19,12 @@ import (
 	"github.com/amends-ledger/amends/internal/payout/todo"
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
+
+//go:embed templates
+var templates embed.FS
+
+// Screen is for console.Screens.
+var Screen = shell.Screen{Templates: templates, Handlers: []shell.Handler{financeHandler, pastHandler, walletHandler}}
 
 // financeHandler closes a merchant's month in three steps: upload the statement, settle its differences, close the books.
 var financeHandler = shell.Handler{

@@ -1,7 +1,9 @@
+// Package pay has the form that requests a payout.
 package pay
 
 import (
 	"cmp"
+	"embed"
 	"errors"
 	"net/http"
 	"slices"
@@ -16,6 +18,12 @@ import (
 	"github.com/amends-ledger/amends/internal/console/shell"
 	"github.com/amends-ledger/amends/internal/text/pasted"
 )
+
+//go:embed templates
+var templates embed.FS
+
+// Screen is for console.Screens.
+var Screen = shell.Screen{Templates: templates, Handlers: []shell.Handler{payHandler}}
 
 // payHandler pays a customer something for an order: what the order has had already, how much
 // is possible, and the request.

@@ -14,10 +14,7 @@ import (
 )
 
 // marksHandler lists the customers whose payouts all need approval, and marks and unmarks them.
-var marksHandler = shell.Handler{
-	Of: &shell.MarksPage, Actions: []string{"mark", "unmark"},
-	Get: showMarks, Post: parts.Acting(setMark, showMarks),
-}
+var marksHandler = shell.Handler{Of: &shell.MarksPage, Actions: []string{"mark", "unmark"}, Get: showMarks, Post: parts.Acting(setMark, showMarks)}
 
 const marksShown = 50
 

@@ -1,6 +1,7 @@
 package team
 
 import (
+	"net/http"
 	"slices"
 	"strings"
 
@@ -12,10 +13,7 @@ import (
 )
 
 // peopleHandler lists every login, and invites owners and the platform's own staff.
-var peopleHandler = shell.Handler{
-	Of: &shell.PeoplePage, Actions: []string{"invite", "renew", "reset", "remove"},
-	Get: showPeople, Post: parts.Acting(actOnPeople, showPeople),
-}
+var peopleHandler = shell.Handler{Of: &shell.PeoplePage, Actions: []string{"invite", "renew", "reset", "remove"}, Get: showPeople, Post: parts.Acting(actOnPeople, showPeople)}
 
 type peopleView struct {
 	Form    *display.Form
@@ -125,4 +123,109 @@ func removeMember(v *shell.Visit, m types.Membership, back string) (any, error) 
 		return nil, err
 	}
 	return v.GoTo(back)
+}
+
+// staffLogins are the logins and invitations of one role at the merchant.
+type staffLogins struct {
+	Form    *display.Form
+	Members []memberRow
+	Invites bool
+}
+
+// newStaffLogins lists those of one account, or of all (""). It is nil for who may not see them.
+func newStaffLogins(v *shell.Visit, role domain.Role, account string) (*staffLogins, error) {
+	if !v.Can("list-members") {
+		return nil, nil
+	}
+	list, err := v.Merchant.Members(v.Context())
+	view := &staffLogins{Form: v.NewForm(), Invites: v.Can("invite-member")}
+	for _, m := range list.Members {
+		if m.Role == string(role) && (account == "" || m.Account == account) {
+			view.Members = append(view.Members, newMemberRow(v, m))
+		}
+	}
+	return view, err
+}
+
+// actOnFinance invites or removes one of the merchant's finance staff.
+func actOnFinance(v *shell.Visit) (any, error) {
+	m := types.Membership{Role: string(domain.RoleFinance), Merchant: v.Merchant.ID(), Account: strings.TrimSpace(v.PostFormValue("finance"))}
+	if v.Action() == "remove" {
+		return removeMember(v, m, shell.Root+"/team")
+	}
+	result, err := parts.Invite(v, m, shell.Root+"/team")
+	if parts.IsAbout(err, "body.account") {
+		err = v.WrongField("finance", "problem.wrong.value")
+	}
+	return result, err
+}
+
+// verifiesByPassword reports whether the owner's password is needed to change their phone. With an
+// authenticator app, its code is asked for instead.
+func verifiesByPassword(v *shell.Visit) (bool, error) {
+	if v.Caller.User == "" || !v.Can("get-second-factor") {
+		return false, nil
+	}
+	factor, err := v.Merchant.SecondFactor(v.Context())
+	return !factor.Enrolled, err
+}
+
+// changeOwnPhone changes the owner's phone, which ends the owner's sessions.
+func changeOwnPhone(v *shell.Visit) (any, error) {
+	phone := types.Phone{Phone: v.PostFormValue("phone"), Verification: &types.Verification{Password: v.PostFormValue(parts.OwnerPasswordField)}}
+	answer, err := v.Merchant.ChangePhone(v.Context(), phone, v.Key(""))
+	if err != nil {
+		return nil, parts.PasswordError(v, parts.OwnerPasswordField, err)
+	}
+	if !slices.ContainsFunc(answer.Value.Events, func(e types.Event) bool { return e.Type == domain.TypeName(domain.PhoneChanged{}) }) {
+		return v.GoTo(shell.Root + "/team")
+	}
+	v.Console.KeepToken(v.Writer, v.Request, "", nil)
+	return v.GoOn(shell.LoginAddress(v.Writer, v.Request, "phone", shell.Root+"/team"))
+}
+
+// approvers lists who can approve for a new automated agent, the owner first. It is nil if the
+// caller cannot add one.
+func approvers(v *shell.Visit, agents []types.Agent) []string {
+	if !v.Can("add-automated-agent") {
+		return nil
+	}
+	ids := []string{v.About.Owner}
+	for _, a := range agents {
+		if slices.Contains(a.Permissions, domain.PermissionView) && slices.Contains(a.Permissions, domain.PermissionApprove) {
+			ids = append(ids, a.ID)
+		}
+	}
+	return ids
+}
+
+// addAutomatedAgent adds a program and shows its key.
+func addAutomatedAgent(v *shell.Visit) (any, error) {
+	daily, err := parts.Money(v, strings.TrimSpace(v.PostFormValue("program_daily")))
+	if err != nil {
+		return nil, err
+	}
+	if display.IsZero(daily) {
+		return nil, v.WrongField("program_daily", "pay.amount.wrong", "text", daily.Amount)
+	}
+	agent := types.AutomatedAgent{ID: strings.TrimSpace(v.PostFormValue("program")), Approver: v.PostFormValue("approver"), Quota: types.QuotaPut{DailyAmount: &daily}}
+	added, err := v.Merchant.AddAutomatedAgent(v.Context(), agent)
+	if err != nil {
+		return nil, err
+	}
+	facts := []display.KeyValue{{Key: v.Say("team.id"), Value: agent.ID}, {Key: v.Say("team.automated.address"), Value: parts.OriginOf(v.Request) + added.MCPPath}}
+	v.Show(http.StatusOK, "secret", &parts.SecretView{Kind: "automated", Secret: added.Key, Facts: facts, Back: shell.Root + "/team"}, nil)
+	return shell.Answered{}, nil
+}
+
+func stopAutomatedAgent(v *shell.Visit) (any, error) {
+	id := v.PostFormValue("agent")
+	if err := v.Confirm(shell.Confirmation{Action: "stop_agent", Facts: []display.KeyValue{{Key: v.Say("team.id"), Value: id}}, Danger: true}); err != nil {
+		return nil, err
+	}
+	_, err := v.Merchant.RemoveAgent(v.Context(), id, v.Key("stop-"+shell.HashOf(id)))
+	if err != nil {
+		return nil, err
+	}
+	return v.GoTo(shell.Root + "/team")
 }

@@ -3,13 +3,16 @@ package team
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/console/display"
 	"github.com/amends-ledger/amends/internal/console/parts"
 	"github.com/amends-ledger/amends/internal/console/shell"
 	"github.com/amends-ledger/amends/internal/importer"
+	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/text/explain"
 )
 
@@ -185,4 +188,103 @@ func setEligibility(v *shell.Visit, p *domain.Policy) error {
 	}
 	p.Rollout, p.SelfAfterSales, p.WalletRequired = v.Text("rollout") != "", v.Text("self_after_sales_required") != "", v.Text("wallet_required") != ""
 	return nil
+}
+
+// reasonCode matches the codes in a list of reasons.
+var reasonCode = regexp.MustCompile(`[\w.-]+`)
+
+// policyChanges is policy.Diff with reasons named by their labels.
+func policyChanges(v *shell.Visit, was, is domain.Policy) []policy.Change {
+	codes := slices.Concat(was.ReasonsAllowed, was.ReasonsDenied, is.ReasonsAllowed, is.ReasonsDenied)
+	label := func(word string) string {
+		if !slices.Contains(codes, word) {
+			return word
+		}
+		return display.ReasonLabel(v.Lang, word, cmp.Or(is.ReasonLabels[word], was.ReasonLabels[word]))
+	}
+	only := func(these, others map[string]string) string {
+		var labels []string
+		for _, code := range slices.Sorted(maps.Keys(these)) {
+			if these[code] != others[code] {
+				labels = append(labels, these[code])
+			}
+		}
+		return cmp.Or(strings.Join(labels, ", "), "–")
+	}
+	changes := policy.Diff(string(v.Lang), was, is)
+	for i := range changes {
+		switch c := &changes[i]; c.Key {
+		case "reasons_allowed", "reasons_denied":
+			c.Was, c.Is = reasonCode.ReplaceAllStringFunc(c.Was, label), reasonCode.ReplaceAllStringFunc(c.Is, label)
+		case "approval_rules", "payee_source", "allowance_reason":
+			c.Was, c.Is = valueOf(v, &was, c.Key), valueOf(v, &is, c.Key)
+		case "reason_labels":
+			c.Was, c.Is = only(was.ReasonLabels, is.ReasonLabels), only(is.ReasonLabels, was.ReasonLabels)
+		}
+	}
+	return changes
+}
+
+// valueOf is one key of a policy in words.
+func valueOf(v *shell.Visit, p *domain.Policy, key string) string {
+	for _, line := range parts.Values(v, p) {
+		if line.Key == key {
+			return line.Value
+		}
+	}
+	return "–"
+}
+
+// policyError describes a validation error in a policy document. The parser's messages are
+// in English, so other languages get the line, the key and the values that the key accepts.
+func policyError(v *shell.Visit, m policy.Mistake) string {
+	if v.Lang == explain.English {
+		return strings.TrimPrefix(m.String(), ":")
+	}
+	key := m.What // a message about a value starts with its key
+	if end := strings.IndexAny(key, " :."); end >= 0 {
+		key = key[:end]
+	}
+	expected := expectedValue(v, key)
+	if expected == "" {
+		return v.Say("policy.invalid.line", "line", m.Line)
+	}
+	return v.Say("policy.invalid", "line", m.Line, "key", key, "expected", expected)
+}
+
+// expectedValue describes the valid values of a policy key; "" for an unknown key.
+func expectedValue(v *shell.Visit, key string) string {
+	switch key {
+	case "name":
+		return v.Say("policy.expected.text")
+	case "currency":
+		return v.Say("problem.field.currency")
+	case "payee_not_on_order":
+		return v.Say("policy.expected.choice", "choices", strings.Join(domain.PayeeModes(), ", "))
+	case "owner_self_approval":
+		return v.Say("policy.expected.choice", "choices", strings.Join(domain.SelfApprovalModes(), ", "))
+	case "payee_source":
+		return v.Say("policy.expected.choice", "choices", strings.Join(domain.PayeeSources(), ", "))
+	}
+	keys := policy.Keys()
+	i := slices.IndexFunc(keys, func(k policy.Key) bool { return k.Name == key })
+	if i < 0 {
+		return ""
+	}
+	switch k := keys[i]; k.Kind() {
+	case policy.Count:
+		least, most := k.Range()
+		return v.Say("policy.expected.count", "least", least, "most", most)
+	case policy.Rules:
+		var rules []string
+		for _, r := range domain.Overridable {
+			rules = append(rules, string(r))
+		}
+		return v.Say("policy.expected.rules", "choices", strings.Join(rules, ", "))
+	case policy.Labels:
+		example, _, _ := strings.Cut(strings.Trim(k.Example, "{}"), ",")
+		return v.Say("policy.expected.labels", "example", cmp.Or(example, "other: "+v.Label(explain.Reason, "other")))
+	default:
+		return v.Say("policy.expected." + string(k.Kind()))
+	}
 }

@@ -1,6 +1,9 @@
+// Package team has agents, logins, tokens, limits and policies.
 package team
 
 import (
+	"cmp"
+	"embed"
 	"errors"
 	"slices"
 	"strconv"
@@ -13,7 +16,14 @@ import (
 	"github.com/amends-ledger/amends/internal/console/parts"
 	"github.com/amends-ledger/amends/internal/console/shell"
 	"github.com/amends-ledger/amends/internal/policy/defaults"
+	"github.com/amends-ledger/amends/internal/text/pasted"
 )
+
+//go:embed templates
+var templates embed.FS
+
+// Screen is for console.Screens.
+var Screen = shell.Screen{Templates: templates, Handlers: []shell.Handler{accessHandler, agentHandler, limitsHandler, marksHandler, peopleHandler, policiesHandler, policyHandler, serviceHandler, teamHandler, tokensHandler}}
 
 // teamHandler is who works for the merchant: what each may do and pay, and what they have paid
 // today and this month; and up to which amount nobody needs a code.
@@ -228,4 +238,58 @@ func addAgent(v *shell.Visit) (to string, err error) {
 		return to, nil // the agent is there, and its page shows what is missing
 	}
 	return to, err
+}
+
+// coverView is the owner's setting of how much one SMS code covers.
+type coverView struct {
+	Now  *types.SMSCover // nil: off
+	Most types.SMSCover  // by the policy
+	Sets bool
+}
+
+func coverOf(v *shell.Visit) (*coverView, error) {
+	p, err := v.NextPolicy()
+	if err != nil || p.SMSCoverMax == nil {
+		return nil, err
+	}
+	most := types.SMSCover{
+		Total: types.Money{Amount: p.SMSCoverMax.Amount(), Currency: string(p.SMSCoverMax.Currency)}, Minutes: cmp.Or(p.SMSCoverMinutesMax, domain.DefaultSMSCoverMinutesMax),
+	}
+	return &coverView{Now: v.About.SMSCover, Most: most, Sets: v.Can("set-sms-cover")}, nil
+}
+
+func setCover(v *shell.Visit) (any, error) {
+	e, err := v.Edit()
+	if err != nil {
+		return nil, err
+	}
+	cover := types.SMSCover{Total: types.Money{Amount: "0", Currency: v.About.Profile.Currency}}
+	if text := e.Form.Text("cover_total"); !display.IsZero(types.Money{Amount: text}) {
+		if cover.Total, err = parts.Money(v, text); err != nil {
+			return nil, err
+		}
+		view, err := coverOf(v)
+		if err != nil {
+			return nil, err
+		}
+		if view == nil {
+			return nil, v.Wrong("problem.action")
+		}
+		if cover.Minutes, err = strconv.Atoi(pasted.Number(e.Form.Text("cover_minutes"))); err != nil || cover.Minutes < 1 || cover.Minutes > view.Most.Minutes {
+			return nil, v.WrongField("cover_minutes", "team.cover.minutes.wrong", "minutes", view.Most.Minutes)
+		}
+	}
+	answer, err := v.Merchant.SetSMSCover(v.Context(), cover, v.Key(""))
+	if err := e.Saved(answer.Replayed, err); err != nil {
+		return nil, err
+	}
+	return v.GoTo(shell.Root + "/team")
+}
+
+// lower is the smaller amount; a nil limit is unlimited.
+func lower(limit *types.Money, m types.Money, currency domain.Currency) *types.Money {
+	if limit == nil || parts.LessThan(m, *limit, currency) {
+		return &m
+	}
+	return limit
 }

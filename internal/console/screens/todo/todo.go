@@ -1,7 +1,9 @@
+// Package todo has what waits for a person: To do, the platform's queues, and findings.
 package todo
 
 import (
 	"cmp"
+	"embed"
 	"encoding/json"
 	"net/http"
 	"slices"
@@ -15,6 +17,12 @@ import (
 	"github.com/amends-ledger/amends/internal/console/shell"
 	"github.com/amends-ledger/amends/internal/payout/todo"
 )
+
+//go:embed templates
+var templates embed.FS
+
+// Screen is for console.Screens.
+var Screen = shell.Screen{Templates: templates, Handlers: []shell.Handler{findingsHandler, queuesHandler, todoHandler}}
 
 // todoHandler is the inbox: first what the person can do, then the customers who are still unpaid, and
 // below what others have to do, or what is good to know.

@@ -1,8 +1,10 @@
+// Package uploads has the pages that take a file: batches, orders, past payouts and statements.
 package uploads
 
 import (
 	"bytes"
 	"cmp"
+	"embed"
 	"errors"
 	"fmt"
 	"io"
@@ -20,6 +22,12 @@ import (
 	"github.com/amends-ledger/amends/internal/sheet/codepage"
 	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
+
+//go:embed templates
+var templates embed.FS
+
+// Screen is for console.Screens.
+var Screen = shell.Screen{Templates: templates, Handlers: []shell.Handler{batchHandler, severalHandler, elsewhereUploadHandler, orderUploadHandler, statementUploadHandler}}
 
 // upload is what the pages that import a file have in common.
 type upload struct {

@@ -43,6 +43,7 @@ func SeenBy(role string, p *shell.Page) bool {
 	return !slices.ContainsFunc(p.Needs, func(op string) bool { return !slices.Contains(access.Of(op).Roles, domain.Role(role)) })
 }
 
+// RequestManual asks the manual for an address.
 func RequestManual(method, address string) *httptest.ResponseRecorder {
 	w := httptest.NewRecorder()
 	new(shell.Console).Before(http.NotFoundHandler()).ServeHTTP(w, httptest.NewRequest(method, address, nil))
@@ -52,6 +53,7 @@ func RequestManual(method, address string) *httptest.ResponseRecorder {
 // ManualCrawler holds the anchors of each address that it has read.
 type ManualCrawler map[string]map[string]bool
 
+// Follow checks a link with its anchor, and every link behind it.
 func (seen ManualCrawler) Follow(t *testing.T, from, address string) {
 	to, err := (&url.URL{Path: from}).Parse(address)
 	if err != nil {
