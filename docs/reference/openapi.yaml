@@ -8292,6 +8292,9 @@ components:
           type: boolean
         money:
           $ref: "#/components/schemas/Money"
+        not_kept:
+          description: "Whether the payout is PAID, but the customer does not have its money: it was misdirected, came back, or was paid back in full"
+          type: boolean
         order_no:
           type: string
         order_payee:
@@ -8333,6 +8336,9 @@ components:
           type: string
         payout_no:
           type: string
+        platform_decides:
+          description: For an owner, whether to approve or reject it as the platform, if they have that role too. Returned only to the console, by get-payout
+          type: boolean
         position:
           description: Position of the last event that changed the payout. What it waits for can change without one
           format: int64
@@ -11687,6 +11693,12 @@ components:
           type: string
         this_month:
           $ref: "#/components/schemas/QuotaUse"
+        tighter_limits:
+          description: Limits of the policy that stop the agent below this quota. Returned only to the console
+          items:
+            $ref: "#/components/schemas/TighterLimit"
+          maxItems: 16
+          type: array
         today:
           $ref: "#/components/schemas/QuotaUse"
         zone:
@@ -16241,6 +16253,25 @@ components:
         - code
         - expires_at
         - payouts
+      type: object
+    TighterLimit:
+      additionalProperties: false
+      properties:
+        amount:
+          $ref: "#/components/schemas/Money"
+          description: Omitted if the key is not set, or is a share
+        key:
+          description: Key of the policy that raises it
+          examples:
+            - amount_max
+          type: string
+        percent:
+          description: Share of the order's total
+          examples:
+            - "30"
+          type: string
+      required:
+        - key
       type: object
     TimeCorrectedData:
       additionalProperties: true

@@ -21,18 +21,18 @@ const guidesRoot = "../.."
 
 // guideRunners run the shell commands of each page, on the ledger that docs/command-line.md leaves behind.
 var guideRunners = map[string]func(*tutorialShell, []string){
-	"CHANGELOG.md":             checkUpgradeQueries,
-	"docs/command-line.md":     checkStartGuide,
-	"docs/analysts.md":         runGuide,
-	"docs/audit.md":            runAuditGuide,
-	"docs/books.md":            runGuide,
-	"docs/disputes.md":         runGuide,
-	"docs/events.md":           runGuide,
-	"docs/limits.md":           runGuide,
-	"docs/pay-panel.md":        runPanelGuide,
-	"docs/webhooks.md":         runWebhooksGuide,
-	"docs/reference/client.md": runClientGuide,
-	"docs/reference/files.md":  runGuide,
+	"docs/reference/earlier-releases.md": checkUpgradeQueries,
+	"docs/command-line.md":               checkStartGuide,
+	"docs/analysts.md":                   runGuide,
+	"docs/audit.md":                      runAuditGuide,
+	"docs/books.md":                      runGuide,
+	"docs/disputes.md":                   runGuide,
+	"docs/events.md":                     runGuide,
+	"docs/limits.md":                     runGuide,
+	"docs/pay-panel.md":                  runPanelGuide,
+	"docs/webhooks.md":                   runWebhooksGuide,
+	"docs/reference/client.md":           runClientGuide,
+	"docs/reference/files.md":            runGuide,
 }
 
 // readmePages are run against the demo by TestReadmePage.

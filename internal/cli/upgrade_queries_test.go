@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// checkUpgradeQueries runs the changelog's searches for customers who are unpaid or were paid twice.
+// checkUpgradeQueries runs the upgrade's searches for customers who are unpaid or were paid twice.
 // The ledger starts with one paid payout on the order o1.
 func checkUpgradeQueries(g *tutorialShell, commands []string) {
 	if _, err := exec.LookPath("jq"); err != nil {
 		g.t.Skip("skipped: there is no jq")
 	}
 	if len(commands) != 2 {
-		g.t.Fatalf("the changelog has the commands %q, want the two searches", commands)
+		g.t.Fatalf("the page has the commands %q, want the two searches", commands)
 	}
 	expect := func(when string, unpaid, twice int) {
 		g.t.Helper()
