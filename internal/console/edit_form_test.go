@@ -34,7 +34,7 @@ import (
 var editsNothing = []string{
 	// These create something.
 	"platform.html register", "setup.html start", "service.html open", "team.html add", "team.html add_automated", "tokens.html issue", "webhooks.html add",
-	"marks.html mark", "paid_elsewhere.html record", "parts_cases.html dispute", "pay.html check", "several.html ask",
+	"marks.html mark", "paid_elsewhere.html record", "parts_of_records.html dispute", "pay.html check", "several.html ask",
 	// These decide, import, log in or search.
 	"case.html", "case.html rest_elsewhere", "finance.html accept", "finance.html close", "finance.html explain", "merchant.html change_owner",
 	"elsewhere_upload.html undo", "order_upload.html import", "statement_upload.html import", "statement_upload.html preview",
@@ -49,11 +49,11 @@ var staleEdits = []struct{ template, address, action, first, second string }{
 	{"agent.html", "/team/amy", "quota", "count=3", "per_payout=900.00&daily=950.00&monthly="},
 	{"agent.html", "/team/amy", "grant", "may=view&may=initiate", "may=view&may=initiate&may=export&may=approve"},
 	{"merchant.html", "/platform/merchants/m1", "profile", "self_after_sales=&zone=UTC", "name=Tea"},
-	{"parts_platform.html", "/platform/policies/standard", "limits", "order_count_max=2", "amount_max=150"},
+	{"parts_of_team.html", "/platform/policies/standard", "limits", "order_count_max=2", "amount_max=150"},
 	{"policy.html", "/platform/policies/standard", "reasons", "label.shipping=Postage", "label.quality=Defect"},
 	{"policy.html", "/platform/policies/standard", "payee", "payee_source=typed", ""},
 	{"policy.html", "/platform/policies/standard", "eligibility", "rollout=yes", "mode.FBP=eligible"},
-	{"parts.html", "/platform/policies/standard", "publish", "", ""}, // see rewriteDocument
+	{"parts_of_team.html", "/platform/policies/standard", "publish", "", ""}, // see rewriteDocument
 	{"order_edit.html", "/edit/order?order=o1", "save", "refunded=5.00&item=Mug", "total=310.00"},
 	{"webhook.html", "/webhooks/HOOK", "change", "types=PayoutPaid", "address=ENDPOINT/other"},
 	{"connect.html", "/platform/connections/wecom", "save", "closed=yes&merchants=m1", "set.bucket=second"},
