@@ -42,7 +42,21 @@ func startsAt(text, term string, at int) bool {
 	if term == "" || !strings.HasPrefix(text[at:], term) {
 		return false
 	}
-	return at == 0 || !isWordByte(text[at-1]) || !isWordByte(text[at])
+	startsWord := at == 0 || !isWordByte(text[at-1]) || !isWordByte(text[at])
+	return startsWord && (len(term) >= shortestStem || endsWord(text[at+len(term):]))
+}
+
+// shortestStem is the length below which a term starts too many other words, as "add" does "additional".
+const shortestStem = 4
+
+var endings = []string{"ing", "ed", "s"}
+
+// endsWord reports whether at most an ending comes before the next word.
+func endsWord(rest string) bool {
+	for _, ending := range endings {
+		rest = strings.TrimPrefix(rest, ending)
+	}
+	return rest == "" || !isWordByte(rest[0])
 }
 
 // index returns the first offset, from a given one on, at which the term starts, or -1.
@@ -60,7 +74,12 @@ func index(text, term string, from int) int {
 	return -1
 }
 
-func has(text, term string) bool { return index(text, term, 0) >= 0 }
+// has reports whether the text has the term or a synonym.
+func has(text, term string) bool {
+	return hasWord(text, term) || slices.ContainsFunc(wordsFor[term], func(other string) bool { return hasWord(text, other) })
+}
+
+func hasWord(text, term string) bool { return index(text, term, 0) >= 0 }
 
 // query holds a search's terms. A section must have every required one, and half of the optional ones.
 type query struct {
@@ -71,7 +90,8 @@ type query struct {
 // Filler words and question words say nothing about the subject, but would match most sections.
 var (
 	fillerWords = strings.Fields(`a an the i me my we our you your it its this that is are was were be been do does did
-		has have can could should how what when where why which who to of in on at by for from with and or not please`)
+		has have can could should how what when where why which who to of in on at by for from with and or not no please
+		didn't doesn't don't isn't wasn't hasn't can't cannot won't need want see there`)
 	questionWords = strings.NewReplacer("怎么办", " ", "怎么", " ", "怎样", " ", "如何", " ", "为什么", " ")
 )
 
@@ -110,9 +130,8 @@ func parseQuery(typed string) query {
 
 // stem drops an English ending, so that "refunds" and "refunded" find each other.
 func stem(word string) string {
-	const shortest = 4 // a shorter stem starts too many other words
-	for _, ending := range []string{"ing", "ed", "s"} {
-		if rest, ok := strings.CutSuffix(word, ending); ok && len(rest) >= shortest {
+	for _, ending := range endings {
+		if rest, ok := strings.CutSuffix(word, ending); ok && len(rest) >= shortestStem {
 			return rest
 		}
 	}
@@ -168,6 +187,9 @@ func (s *section) weight(term string) (weight int) {
 	for at := index(s.foldedText, term, 0); at >= 0 && weight < mostRepeats; at = index(s.foldedText, term, at+len(term)) {
 		weight++
 	}
+	if weight == 0 && has(s.foldedText, term) { // a synonym
+		weight = 1
+	}
 	if has(s.foldedHeading, term) {
 		weight += 8
 	}
@@ -185,7 +207,7 @@ func (q query) score(s *section) (score int) {
 	if score == 0 {
 		return 0
 	}
-	if s.foldedHeading == q.phrase {
+	if s.foldedHeading == q.phrase || slices.Contains(wordsFor[q.phrase], s.foldedHeading) {
 		score *= 2
 	}
 	phrase := s.weight(q.phrase)

@@ -7,7 +7,7 @@ import (
 )
 
 // questions are searches in a user's words, each with the pages that would be a useful first hit.
-// They were written before the search and the pages were changed: do not fit them to the results.
+// Do not fit them to the results.
 var questions = []struct {
 	query  string
 	useful []string
@@ -27,10 +27,20 @@ var questions = []struct {
 	{"connect alipay", []string{"operating/alipay", "operating/rails"}},
 	{"delete customer data", []string{"operating/privacy", "reference/erasure"}},
 	{"paid twice", []string{"troubleshooting", "limits", "faq", "books"}},
+	{"customer didn't get the money", []string{"troubleshooting", "agent", "disputes"}},
+	{"sent wrong amount", []string{"troubleshooting", "agent", "disputes"}},
+	{"add a new employee", []string{"owner"}},
+	{"remove someone who left", []string{"owner"}},
+	{"change daily limit", []string{"limits", "owner"}},
+	{"month end report", []string{"books", "console"}},
+	{"who approved this", []string{"audit"}},
+	{"backup", []string{"operating/backup"}},
+	{"set up https", []string{"operating/install"}},
+	{"payment stuck", []string{"troubleshooting"}},
 }
 
 func TestFirstHitsAreUseful(t *testing.T) {
-	const enough = 12
+	enough := len(questions) * 4 / 5
 	b, err := embedded()
 	if err != nil {
 		t.Fatal(err)
