@@ -41,12 +41,9 @@ type chrome struct {
 	s *Site
 }
 
-// NewChrome opens the browser, or skips the test with -short and where there is none.
+// NewChrome opens the browser, or skips the test where there is none. Only tests with the tag long have it.
 func NewChrome(t testing.TB, s *Site) *chrome {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("long: drives a browser")
-	}
 	chromium.once.Do(startChromium)
 	if chromium.skip != "" {
 		t.Skip(chromium.skip)
