@@ -27,7 +27,7 @@ func TestOperatingPages(t *testing.T) {
 	}
 	deployed, total := deployedBlocks(t), 0
 	// As written it would call the real certificate authority; TestServeDomain runs it against Pebble.
-	deployed[guideBlock{"install.md", "## On your domain", 1}] = true
+	deployed[guideBlock{"install.md", "## Set up HTTPS on your domain", 1}] = true
 	// These share a shell and need a fake of Alipay; TestAlipaySandboxRecipe runs them.
 	for block := 1; block <= 2; block++ {
 		deployed[guideBlock{"first-day.md", "## Alipay's sandbox in ten minutes", block}] = true
