@@ -138,17 +138,31 @@ func (p *payView) payoutOfOrder(v *shell.Visit, no string) (*types.Payout, error
 // dropResolvedCase makes a form that has outlived its case an ordinary one. Without an open case, naming the
 // disputed payout would declare the request additional to it, which only the rest of an underpayment is.
 func (p *payView) dropResolvedCase(v *shell.Visit) error {
-	if p.Case == "" || !v.Can("get-dispute") {
+	if p.Case == "" || p.isSentAgain(v) || !v.Can("list-payout-events") { // agents cannot read the case itself
 		return nil
 	}
-	d, err := v.Merchant.Dispute(v.Context(), p.Case)
+	no, isResolved := domain.PayoutOfDispute(p.Case), false
+	err := parts.EachEvent(v, no, func(event domain.Event) {
+		if e, ok := event.(domain.DisputeResolved); ok && e.Dispute == p.Case {
+			isResolved = true
+		}
+	})
 	if client.IsNotFound(err) {
 		return nil
 	}
-	if err == nil && d.State != "open" && !d.RestOwed {
-		p.Case = ""
+	if err != nil || !isResolved {
+		return err
 	}
-	return err
+	disputed, err := v.Merchant.Payout(v.Context(), no)
+	owesRest := disputed.Owed != nil && disputed.Owed.Dispute == p.Case
+	if err != nil || owesRest {
+		return err
+	}
+	p.Case = ""
+	if !p.Sent {
+		p.Amount = "" // the link has what the case owed
+	}
+	return nil
 }
 
 // takeDisputedArticle starts a follow-up with the article of the disputed payout, so that reports count both for it.

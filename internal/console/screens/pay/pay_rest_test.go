@@ -111,6 +111,8 @@ func TestFollowUpAsksBeforeItIsSubmitted(t *testing.T) {
 	owner.Get(shell.TodoAddress).Lacks(t, consoletest.English("todo.doubt.twice"))
 	s.ApproveAndPay(rest)
 	wantRestPaidOnce(s, id)
+	form.Has(t, `id="follows"`, `value="15.00"`)
+	s.UpToDate(apitest.Agent).Get(address+"&amount=15.00").Lacks(t, `id="follows"`, `value="15.00"`)
 }
 
 func TestReturnedRestIsPaidAgainInFull(t *testing.T) {

@@ -115,6 +115,33 @@ func TestBackForwardAndReloadPayOnce(t *testing.T) {
 	}
 }
 
+func TestBackKeepsTheAmountUntilItIsPaid(t *testing.T) {
+	s := consoletest.NewSite(t)
+	if _, err := s.As(apitest.Owner).Merchant("m1").SetSMSExemption(t.Context(), apitest.CNY("10.00")); err != nil {
+		t.Fatal(err)
+	}
+	b := consoletest.NewChrome(t, s).Tab(consoletest.Look{Width: consoletest.Phone, Lang: "zh-Hans", Script: true})
+	b.LogIn(apitest.Agent)
+	b.Open(shell.Root + "/pay?order=o1&reason=shipping")
+	b.Fill("amount", "9")
+	b.Press(`button[value=ask]`)
+	b.Has(`button.main[name=confirmation]`)
+	wantAmount := func(want string) {
+		t.Helper()
+		if got := consoletest.Ask[string](b, `document.querySelector('form.payout [name=amount]').value`); got != want {
+			t.Errorf("the amount is %q, want %q", got, want)
+		}
+	}
+	b.Move(consoletest.BackButton)
+	wantAmount("9")
+	b.Press(`button[value=ask]`)
+	b.Press(`button.main[name=confirmation]`)
+	for !consoletest.Ask[bool](b, `!!document.querySelector('form.payout')`) {
+		b.Move(consoletest.BackButton)
+	}
+	wantAmount("")
+}
+
 // withoutScript logs in on a phone without JavaScript.
 func withoutScript(t *testing.T, s *consoletest.ClearingSite, name string) *consoletest.Tab {
 	b := consoletest.NewChrome(t, s.Site).Tab(consoletest.Look{Width: consoletest.Phone, Lang: "en", Dark: false, Script: false})

@@ -111,3 +111,11 @@ func TestBatchNamesTheRowsThatItSkips(t *testing.T) {
 	progress := b.PressOn(preview, "ask")
 	progress.Has(t, `id="skipped"`, `/console/pay?order=o1`)
 }
+
+func TestPreviewShowsOnlyTheUsersHeadings(t *testing.T) {
+	t.Parallel()
+	const heading = "<small>reason</small>"
+	amy := consoletest.NewSite(t).BrowserAs(apitest.Agent)
+	amy.Act(shell.Root+"/several", "judge", "table", "order_no,amount,reason\no1,3,shipping").Has(t, heading)
+	amy.Act(shell.Root+"/several", "judge", "table", "o1,3,shipping").Lacks(t, heading)
+}

@@ -261,8 +261,12 @@ func (p *tablePage) show(t *keptTable, r *tableRow) {
 	row := t.sheet.Rows[r.index]
 	for i, c := range row.Cells {
 		isShown := slices.Contains(row.Table.Columns("order_no"), i) || slices.Contains(row.Table.Columns("amount"), i)
+		heading := row.HeadingAt(i)
+		if t.headerAdded { // in English, and not the user's
+			heading = ""
+		}
 		if text, _ := c.Said(); text != "" && !isShown {
-			r.Cells = append(r.Cells, display.KeyValue{Key: row.HeadingAt(i), Value: importer.Shown(text)})
+			r.Cells = append(r.Cells, display.KeyValue{Key: heading, Value: importer.Shown(text)})
 		}
 	}
 	p.Shown = strings.TrimSpace(p.Shown + " " + r.Tick)

@@ -27,6 +27,20 @@ const unlockForms = () => document.querySelectorAll('form[data-sent]').forEach((
 });
 addEventListener('pageshow', unlockForms);
 
+// Back from a confirmation loads Pay again, and browsers do not refill its amount. Any other page or form
+// forgets it, so that Back after a payout invites no second one. A panel's frame may have no storage.
+if (window === top) {
+  const amount = document.querySelector('form.payout [name=amount]');
+  const [address, typed] = JSON.parse(sessionStorage.amount || '[]');
+  const cameBack = performance.getEntriesByType('navigation')[0]?.type === 'back_forward';
+  if (amount && cameBack && address === location.href) amount.value = typed;
+  if (!document.querySelector('button[name=confirmation]')) delete sessionStorage.amount;
+  document.addEventListener('submit', (e) => {
+    const sent = e.target.querySelector('form.payout [name=amount]');
+    sessionStorage.amount = JSON.stringify(sent ? [location.href, sent.value] : []);
+  });
+}
+
 // A phone's photo has several megabytes. So many pixels still show a crack or a label, and
 // counting them rather than the longer side keeps a long screenshot of a chat legible.
 const photoPixels = 3e6, smallPhotoBytes = 500e3;
