@@ -168,17 +168,25 @@ const (
 func (q query) rank(p *page, s *section) rank {
 	words := len(q.required)
 	namesPage := slices.Contains(q.required, stem(fold(p.Title)))
+	lacksOne := words >= 3 && countIn(q.required, s.foldedHeading) == words-1
+	namesHeading := slices.Contains(q.required, stem(s.foldedHeading))
+	isAside := words > 1 && isCode(s.heading.Title) && !hasWord(s.foldedHeading, q.phrase) // whoever means it types it
 	switch {
-	case q.isIn(s.foldedHeading):
+	case q.isIn(s.foldedHeading) && !isAside:
 		return inHeading
-	case words >= 3 && countIn(q.required, s.foldedHeading) == words-1, namesPage && s.trail == "":
+	case lacksOne && !isAside, namesPage && s.trail == "":
 		return mostlyInHeading
 	case !q.isIn(s.foldedHeading, s.foldedTrail, s.foldedText):
 		return nowhere
-	case namesPage:
+	case namesPage, namesHeading && !p.isForLookUp():
 		return mostlyInHeading
 	}
 	return inText
+}
+
+// isCode reports whether a heading is the name of an error or an event, such as OVER_LIMIT or PayoutPaid.
+func isCode(heading string) bool {
+	return !strings.Contains(heading, " ") && strings.LastIndexFunc(heading, unicode.IsUpper) > 0
 }
 
 // weight values a term by where it stands. Repeats count little, or the longest section would win.

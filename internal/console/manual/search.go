@@ -94,13 +94,17 @@ func (b *book) find(home *page, q query) []match {
 	return matches
 }
 
+func (p *page) isForLookUp() bool {
+	folder, _, _ := strings.Cut(p.Name, "/")
+	return folder == "reference" || folder == "internals" || p.Name == changelogPage
+}
+
 // relevance prefers the reader's language, daily work to other guides, and guides to the pages for look-up.
 func (p *page) relevance(home *page, g group) int {
-	folder, _, _ := strings.Cut(p.Name, "/")
 	switch {
 	case p.Lang() != home.Lang():
 		return 1
-	case folder == "reference", folder == "internals", p.Name == changelogPage:
+	case p.isForLookUp():
 		return 2
 	case g.Title == dailyGroup:
 		return 6

@@ -23,7 +23,7 @@ var questions = []struct {
 	{"customer did not get the money", []string{"troubleshooting", "agent", "disputes", "faq"}},
 	{"export to excel", []string{"analysts", "books", "warehouse", "reference/exports"}},
 	{"close the month", []string{"books"}},
-	{"restore from backup", []string{"operating/recover", "operating/backup"}},
+	{"restore from backup", []string{"operating/recover"}},
 	{"connect alipay", []string{"operating/alipay", "operating/rails"}},
 	{"delete customer data", []string{"operating/privacy", "reference/erasure"}},
 	{"paid twice", []string{"troubleshooting", "limits", "faq", "books"}},
@@ -37,6 +37,10 @@ var questions = []struct {
 	{"backup", []string{"operating/backup"}},
 	{"set up https", []string{"operating/install"}},
 	{"payment stuck", []string{"troubleshooting"}},
+	{"sms code not received", []string{"agent"}},
+	{"daily limit reached", []string{"limits", "owner", "troubleshooting"}},
+	{"approve a request", []string{"owner", "limits"}},
+	{"statement doesn't match", []string{"books"}},
 }
 
 func TestFirstHitsAreUseful(t *testing.T) {

@@ -4,7 +4,7 @@ import "strings"
 
 // synonyms lead from what people type to what the manual says. Each line has the former, a colon, and the latter.
 const synonyms = `
-payment transfer compensation refund money: payout, pay
+payment transfer compensation refund money request: payout, pay
 send sent paid: pay
 employee staff colleague clerk user someone somebody: agent
 buyer client: customer
@@ -26,7 +26,13 @@ double duplicate: twice
 bounced returned: came back
 pending hanging delayed processing: stuck
 declined denied: refused, reject
-missing get got: receive, arrive
+missing get got receive received come coming: receive, arrive
+reached exceeded over hit: raise, refused
+match mismatch discrepancy differ: difference
+error mistake incorrect: wrong
+history find search list: records
+total totals spending statistics: report
+down crash crashed outage broken: incident, crash
 complaint complain case: dispute
 text otp verification: sms, code
 mobile cell: phone
