@@ -73,3 +73,28 @@ func TestFollowUpFormSaysThatAnotherTabHasPaid(t *testing.T) {
 		}
 	}
 }
+
+func TestMistypedOrderCanBeTypedAgain(t *testing.T) {
+	t.Parallel()
+	s := consoletest.NewTypingShop(t)
+	s.AllowTypedOrders()
+	cancelled, rejected := s.RequestOnTyped("7001", "lliy", consoletest.FirstCard+", 林梅"), s.RequestOnTyped("7002", "emam", consoletest.SecondCard+", 孙丽")
+	s.Must(s.Owner().Cancel(t.Context(), cancelled, "a typo"))
+	s.Must(s.Owner().Reject(t.Context(), rejected, "a typo"))
+	for order, no := range map[string]string{"7001": cancelled, "7002": rejected} {
+		address := parts.PayAgainAddress(order, no)
+		s.Amy.Get(address).Has(t, `id="type-order"`)
+		s.Amy.Get(address+"&order_total=182").Has(t, `name="customer_account"`)
+	}
+}
+
+func TestFollowUpFormOutlastsAnUnrelatedPayout(t *testing.T) {
+	t.Parallel()
+	s := &consoletest.FormSite{Site: consoletest.NewSite(t)}
+	no := s.Pay("o1", "20.00")
+	s.Must(s.Platform().Contest(t.Context(), no, types.DisputeOpen{Kind: "underpaid", Side: "customer", Why: "too little", Claimed: new(apitest.CNY("4.00"))}))
+	amy := s.UpToDate(apitest.Agent)
+	form := amy.Get(shell.Root + "/pay?order=o1&reason=shipping&amount=4.00&case=" + domain.DisputeID(no, 1))
+	s.Send(types.PayoutRequest{OrderNo: "o1", Money: apitest.CNY("3.00"), Reason: "quality"}, "PAID")
+	amy.Expect(amy.PressOn(form, "ask"), shell.Root+"/records/", "¥4.00")
+}

@@ -225,7 +225,7 @@ func (p *payView) isSentAgain(v *shell.Visit) bool {
 	return slices.Contains(p.Order.Payouts, payoutOfForm(v))
 }
 
-// checkOvertaken ends a form for a follow-up or a rest if its order has had a payout since it was shown. Its
+// checkOvertaken ends a form for a follow-up or a rest if its order has had a related payout since it was shown. Its
 // amount was meant for what was owed then, and the question about a duplicate would offer to pay that twice.
 func (p *payView) checkOvertaken(v *shell.Visit) error {
 	if !v.PostForm.Has("seen") || p.isSentAgain(v) {
@@ -233,7 +233,7 @@ func (p *payView) checkOvertaken(v *shell.Visit) error {
 	}
 	seen := strings.Fields(v.Text("seen"))
 	for _, no := range slices.Backward(p.Order.Payouts) {
-		if slices.Contains(seen, no) {
+		if slices.Contains(seen, no) || p.isUnrelated(v, no) {
 			continue
 		}
 		newer := p.describe(v, no)
@@ -244,6 +244,16 @@ func (p *payView) checkOvertaken(v *shell.Visit) error {
 		return &shell.Mistake{Text: v.Say("pay.overtaken", "payout", newer.Facts), Try: try}
 	}
 	return nil
+}
+
+// isUnrelated reports whether a payout is known to have another reason than the form, and to name no earlier payout.
+func (p *payView) isUnrelated(v *shell.Visit, no string) (unrelated bool) {
+	err := parts.EachEvent(v, no, func(event domain.Event) {
+		if e, ok := event.(domain.PayoutRequested); ok {
+			unrelated = e.Reason != p.Reason && e.Earlier == "" && e.Replaces == "" && e.AdditionalTo == nil
+		}
+	})
+	return err == nil && unrelated
 }
 
 // completeRest keeps the answer once the rest is paid, so that a form that is sent again makes the same request.

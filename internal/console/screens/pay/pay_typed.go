@@ -53,15 +53,16 @@ func (p *payView) orderOrTyped(v *shell.Visit) (types.Order, error) {
 	return p.typedOrder(v, continued.Customer)
 }
 
-// continued returns the order's payout that the form pays again or follows up, or else the zero value. A
-// refused request does not count, because a mistyped total may be why it was refused.
+// continued returns the order's payout that the form pays again or follows up, or else the zero value. One
+// that was refused, rejected or cancelled does not count, because a mistyped total or customer may be why.
 func (p *payView) continued(v *shell.Visit, orderNo string) types.Payout {
 	no := cmp.Or(v.FormValue("from"), domain.PayoutOfDispute(p.Case))
 	if no == "" {
 		return types.Payout{}
 	}
 	was, err := v.Merchant.Payout(v.Context(), no)
-	if err != nil || was.OrderNo != orderNo || was.Status == string(domain.Refused) {
+	isDoubted := slices.Contains([]domain.PayoutState{domain.Refused, domain.Rejected, domain.Cancelled}, domain.PayoutState(was.Status))
+	if err != nil || was.OrderNo != orderNo || isDoubted {
 		return types.Payout{}
 	}
 	return was
@@ -124,11 +125,8 @@ func (p *payView) typedOrder(v *shell.Visit, customer string) (types.Order, erro
 // asksTypedCustomer keeps the customer's field on a form that an answer has turned into a replacement, so that the
 // ledger compares what was entered.
 func (p *payView) asksTypedCustomer() bool {
-	continues := p.From != "" || p.Case != ""
-	if continues && p.Customer == "" {
-		return false
-	}
-	return p.Typed != nil
+	isInherited := p.Order.Customer != "" && p.Customer == "" // see continued
+	return p.Typed != nil && !isInherited
 }
 
 // newRequest is what the form's request and its dry runs have in common.

@@ -134,7 +134,7 @@ func (view *recordsView) separateNets(v *shell.Visit, asked client.PayoutFilter,
 }
 
 // ordersMeant links to the records of each order that a search without payouts may mean.
-// isOnlyMatch is true for the only one, unless that is a guess.
+// isCertain is true for the only one, unless that is a guess or has no payout either.
 func ordersMeant(v *shell.Visit, f parts.RecordFilter) (links []display.Choice, isCertain bool) {
 	if f.Search == "" || !v.Can("search-orders") {
 		return nil, false
@@ -153,7 +153,11 @@ func ordersMeant(v *shell.Visit, f parts.RecordFilter) (links []display.Choice, 
 	for _, f.Search = range numbers {
 		links = append(links, display.Choice{Name: f.Search, Href: v.URL.Path + f.Query()})
 	}
-	return links, isOnlyMatch(found)
+	if !isOnlyMatch(found) {
+		return links, false
+	}
+	its, _ := parts.Covered(v).PayoutsPage(v.Context(), client.PayoutFilter{Search: numbers[0]}, client.Page{Limit: 1}) // the link stays
+	return links, len(its.Payouts) > 0
 }
 
 // reasonsOffered limits the filter if programs invent reasons.

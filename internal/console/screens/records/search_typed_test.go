@@ -85,8 +85,9 @@ func TestRecordsFindWhatTheOtherBoxesFind(t *testing.T) {
 		b.Get(shell.Root+"/records?search=7788").Has(t, "search="+typed, "search="+stored)
 		b.Get(shell.Root+"/records?search=47788").Has(t, shell.PayoutAddress(no))
 	}
-	guess := shell.Root + "/records?search=emm"
-	s.Wang.Expect(s.Wang.Get(guess), guess, "search="+stored)
+	for _, stays := range []string{shell.Root + "/records?search=emm", shell.Root + "/records?search=emma"} {
+		s.Wang.Expect(s.Wang.Get(stays), stays, "search="+stored)
+	}
 }
 
 func TestFilteredRecordsKeepAWholeNumber(t *testing.T) {
