@@ -119,9 +119,7 @@ func TestForms(t *testing.T) {
 		t.Run("twice "+button, way.confirmTwice)
 	}
 	_, want := consoletest.MarkedTemplates(t)
-	for _, route := range console.Posts {
-		want = append(want, route)
-	}
+	want = append(want, console.Posts...)
 	for _, p := range consoletest.AllPages() {
 		for _, action := range p.Actions {
 			want = append(want, p.Path+" "+action)
