@@ -90,7 +90,7 @@ func PageHead(rows int, p *Pager) *TableHead {
 	return &TableHead{Count: int64(rows), pageOnly: p != nil}
 }
 
-// ExportForm downloads the rows of a table through exportsPage.
+// ExportForm downloads the rows of a table through ExportsPage.
 type ExportForm struct {
 	Form    *Form
 	What    string

@@ -32,7 +32,7 @@ type RenderedForm struct {
 	Controls map[string]*html.Node // one for each field
 }
 
-// EditForms returns the forms of a page that have an originalField, in order.
+// EditForms returns the forms of a page that have an OriginalField, in order.
 func EditForms(page []byte) (all []RenderedForm, err error) {
 	doc, err := html.Parse(bytes.NewReader(page))
 	if err != nil {
@@ -96,7 +96,7 @@ func valueOfControl(n *html.Node) (value string, sent bool) {
 	return value, sent
 }
 
-// StampOriginals fills in each originalField of a rendered page. A form that comes back with what was
+// StampOriginals fills in each OriginalField of a rendered page. A form that comes back with what was
 // submitted keeps its own.
 func StampOriginals(page []byte, submitted url.Values) ([]byte, error) {
 	parts := bytes.Split(page, []byte(OriginalMark))

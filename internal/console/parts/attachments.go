@@ -81,7 +81,7 @@ func ActOnAttachments(v *shell.Visit, no, dispute string) (any, error) {
 	}
 	defer file.Close()
 	upload := types.AttachmentUpload{Name: header.Filename, Dispute: dispute, CustomerVisible: v.Text("customer_visible") != ""}
-	if upload.Content, err = io.ReadAll(file); err != nil { // maxForm limits it
+	if upload.Content, err = io.ReadAll(file); err != nil { // MaxForm limits it
 		return nil, err
 	}
 	if _, err := v.Merchant.Attach(v.Context(), no, upload, v.Key("attach")); err != nil {

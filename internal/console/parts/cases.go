@@ -35,7 +35,7 @@ func NewCaseRow(v *shell.Visit, d types.Dispute) CaseRow {
 	return CaseRow{Dispute: d, Href: CaseAddress(d.Dispute), By: Who(v, d.OpenedBy), Opened: v.At(&d.OpenedAt), Due: v.At(&d.AnswerBy)}
 }
 
-// CaseTabs lead to the queue in each state, and to the findings. here is a state or findingsPath.
+// CaseTabs lead to the queue in each state, and to the findings. here is a state or FindingsPath.
 func CaseTabs(v *shell.Visit, here string) (tabs []display.Choice) {
 	for _, state := range CaseStates {
 		tabs = append(tabs, display.Choice{Name: v.Say("cases.state." + state), Href: shell.Root + shell.CasesPath + "?state=" + state, Here: state == here})

@@ -18,7 +18,7 @@ type OrderElsewhere struct {
 	OrderRow
 	Href   string
 	Action string // the label of its button
-	Role   string // to switch to first, as roleValue writes it; "" if the link suffices
+	Role   string // to switch to first, as RoleValue writes it; "" if the link suffices
 }
 
 // OrdersElsewhere searches the person's other shops, each in the role that they have there. to returns

@@ -53,7 +53,7 @@ type PaymentView struct {
 	Pictures []attachmentRow // for its approver
 
 	TypedOrder []string // see TypedOrderLines
-	Doubts     []string // see taskRow.Doubts
+	Doubts     []string // see TaskRow.Doubts
 
 	SendsLink bool // the user can see its claim link, and so has to send it
 

@@ -154,7 +154,7 @@ func confirmNewOwner(v *shell.Visit, m types.Membership) error {
 	return v.Confirm(shell.Confirmation{Action: "hand_over", Facts: FactsOf(v, m), Warning: warning, Everywhere: true})
 }
 
-// RoleIn reads what roleValue writes. Merchant and account may be left out.
+// RoleIn reads what RoleValue writes. Merchant and account may be left out.
 func RoleIn(value string) types.Membership {
 	var parts [3]string
 	for i, part := range strings.SplitN(value, "/", len(parts)) {

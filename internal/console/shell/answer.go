@@ -376,7 +376,7 @@ const exportSoon = 8 * time.Second
 type Answered struct{}
 
 // Limits of an upload. The file travels with the form from the preview to the import, so that no
-// node has to store it; in base64 it must fit into maxForm.
+// node has to store it; in base64 it must fit into MaxForm.
 const (
 	MaxUpload     = 5 << 20
 	MaxUploadRows = 200_000

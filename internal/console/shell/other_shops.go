@@ -145,7 +145,7 @@ func (v *Visit) merchantOfPayout() (string, error) {
 // otherShop is a further shop of an owner or agent, whose tasks are theirs too.
 type otherShop struct {
 	*Visit
-	Role string // to switch to before acting there, as roleValue writes it; "" if that is not needed
+	Role string // to switch to before acting there, as RoleValue writes it; "" if that is not needed
 }
 
 // OtherShops is read once for a page: the menu counts their tasks as well. A shop that cannot be read

@@ -38,7 +38,7 @@ func IsPreparing(err error) bool {
 type viewWatch struct {
 	mu      sync.Mutex
 	wait    time.Duration // of the next read
-	refused error         // the latest read that isPreparing
+	refused error         // the latest read that IsPreparing
 
 	again time.Duration // replaces wait after a refusal, so that a page's waits do not add up
 }

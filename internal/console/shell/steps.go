@@ -33,7 +33,7 @@ type keptStep struct {
 	Invalid []keptError `json:",omitempty"`
 }
 
-// keptError is a fieldError for JSON.
+// keptError is a FieldError for JSON.
 type keptError struct {
 	Names       []string
 	Typed, Text string

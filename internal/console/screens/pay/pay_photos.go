@@ -20,7 +20,7 @@ import (
 // the page holds them in keptPhotoField. No node stores them before there is a payout.
 const photoField, keptPhotoField = "photo", "kept_photo"
 
-// maxPhotoBytes limits the photos of one request together, so that their text fits into maxForm.
+// maxPhotoBytes limits the photos of one request together, so that their text fits into MaxForm.
 const maxPhotoBytes = domain.MaxAttachmentBytes
 
 // photosView is the part of the Pay form that takes photos.
@@ -84,7 +84,7 @@ func readFile(header *multipart.FileHeader) ([]byte, error) {
 		return nil, err
 	}
 	defer file.Close()
-	return io.ReadAll(file) // maxForm limits it
+	return io.ReadAll(file) // MaxForm limits it
 }
 
 // attach reports whether the payout got all photos. The payout stands either way.

@@ -17,7 +17,7 @@ import (
 	"github.com/amends-ledger/amends/internal/dev/test/consoletest"
 )
 
-// newRoutedSite is newSite with the steps that a node adds to a request.
+// newRoutedSite is NewSite with the steps that a node adds to a request.
 func newRoutedSite(t *testing.T) *consoletest.FormSite {
 	s := &consoletest.FormSite{Site: consoletest.NewSiteWith(t, consoletest.RouteToSandbox, nil)}
 	s.Must(nil, s.Shop(t.Context()))

@@ -17,7 +17,7 @@ import (
 
 // storyStep is something that happened.
 type storyStep struct {
-	Folded   []shell.RuleBox // see problemBox
+	Folded   []shell.RuleBox // see ProblemBox
 	At       *shell.Moment
 	Recorded *shell.Moment // when it was written down, where that was much later
 	By       string

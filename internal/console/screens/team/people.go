@@ -26,7 +26,7 @@ type peopleView struct {
 type memberRow struct {
 	types.Member
 	Shop    string // the merchant's name
-	Value   string // see roleValue
+	Value   string // see RoleValue
 	Invited *shell.Moment
 	Given   domain.Credential
 	Last    bool // the only administrator, who cannot be removed

@@ -31,7 +31,7 @@ type tokensView struct {
 
 type tokenRow struct {
 	types.AccessToken
-	Value           string        // see roleValue
+	Value           string        // see RoleValue
 	Issued, Expires *shell.Moment // Expires is nil for a key that lasts until it is revoked
 	Can             []string
 	Shop            string // the merchant's name

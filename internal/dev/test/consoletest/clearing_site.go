@@ -29,7 +29,7 @@ import (
 
 const FirstCard, SecondCard = "6200000000000013", "6200000000000021" // Two valid card numbers.
 
-// ResendTo pays 10.00 to firstCard, and has the agent request it again to a card.
+// ResendTo pays 10.00 to FirstCard, and has the agent request it again to a card.
 func (s *ClearingSite) ResendTo(card string) (first, resend string) {
 	s.T.Helper()
 	first = s.SendToCard("", "r1", "10.00", FirstCard, "PAID")

@@ -174,7 +174,7 @@ func (s *Site) BrowserAs(token client.Token) *Browser {
 	return b
 }
 
-// screenshot is what a browser shows after a request.
+// Shown is what a browser shows after a request.
 type Shown struct {
 	Status int
 	At     string // address, after redirects
