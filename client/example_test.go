@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends"
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
+	"github.com/amends-ledger/amends/domain"
 )
 
 var asOwner, asAmy = client.As("owner"), client.As("agent/amy")
@@ -198,4 +199,33 @@ func ExampleMerchant_Quota() {
 	today := valueOf(shop.Quota(ctx, "amy", asAmy)).Today
 	fmt.Println("used", today.Used.Amount, "left", today.Left.Amount)
 	// Output: used 12.30 left 487.70
+}
+
+func printRequests(ctx context.Context, shop client.Merchant) error {
+	for e, err := range shop.Events(ctx, client.EventFilter{Types: []string{"PayoutRequested"}}) {
+		if err != nil {
+			return err
+		}
+		body, err := domain.Decode(e.Type, e.Version, e.Data)
+		if err != nil {
+			return err
+		}
+		if requested, ok := body.(domain.PayoutRequested); ok {
+			fmt.Println(requested.OrderNo, requested.Money, requested.Reason)
+		}
+	}
+	return nil
+}
+
+// domain.Decode turns an event's data into its Go type.
+func ExampleMerchant_Events() {
+	ctx := context.Background()
+	shop, end := openShop(ctx)
+	defer end()
+
+	valueOf(shop.RequestPayout(ctx, postage("o1", "12.30"), asAmy, client.WithKey("ticket-1")))
+	if err := printRequests(ctx, shop); err != nil {
+		panic(err)
+	}
+	// Output: o1 CNY 12.30 shipping
 }

@@ -65,7 +65,7 @@ func TestGoGuidesMatchTheirExamples(t *testing.T) {
 	}
 	shown := regexp.MustCompile("(?s)typed body.*?```go\n(.*?)```").FindStringSubmatch(readPage(t, "docs/reference/client.md"))
 	unindented := strings.NewReplacer("\t", "").Replace
-	if shown == nil || !strings.Contains(unindented(readPage(t, "client/example_events_test.go")), unindented(shown[1])) {
+	if shown == nil || !strings.Contains(unindented(readPage(t, "client/example_test.go")), unindented(shown[1])) {
 		t.Error("the client's guide does not show the code of ExampleMerchant_Events")
 	}
 }
