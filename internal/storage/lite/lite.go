@@ -93,6 +93,9 @@ func Open(uri string) (*Conn, error) {
 	rc := sqlite3.Xsqlite3_open_v2(c.tls, name, c.out,
 		sqlite3.SQLITE_OPEN_READWRITE|sqlite3.SQLITE_OPEN_CREATE|sqlite3.SQLITE_OPEN_NOMUTEX|sqlite3.SQLITE_OPEN_URI, 0)
 	c.db = *(*uintptr)(at(c.out))
+	if rc == sqlite3.SQLITE_OK {
+		rc = c.keepPlans()
+	}
 	if rc != sqlite3.SQLITE_OK {
 		err := c.failure(rc) // a handle is there even so, and has the reason
 		sqlite3.Xsqlite3_close_v2(c.tls, c.db)
@@ -101,6 +104,15 @@ func Open(uri string) (*Conn, error) {
 	}
 	sqlite3.Xsqlite3_extended_result_codes(c.tls, c.db, 1)
 	return c, nil
+}
+
+// keepPlans makes a plan independent of the statement's arguments. Otherwise SQLite compiles some
+// statements again whenever one is bound, such as its own for each word of a full-text search.
+func (c *Conn) keepPlans() int32 {
+	const on, noResult = int32(1), uintptr(0)
+	args := libc.NewVaList(on, noResult)
+	defer libc.Xfree(nil, args)
+	return sqlite3.Xsqlite3_db_config(c.tls, c.db, sqlite3.SQLITE_DBCONFIG_ENABLE_QPSG, args)
 }
 
 // Settle takes the reserves anew, which takes no time. What is there for good, such as
