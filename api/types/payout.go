@@ -185,6 +185,9 @@ type Payout struct {
 	MaybePaidBack bool           `json:"maybe_paid_back,omitempty" doc:"Whether its money came back, and it is unclear whether the customer is still owed it. Paying again needs an approval"`
 	NotKept       bool           `json:"not_kept,omitempty" doc:"Whether the payout is PAID, but the customer does not have its money: it was misdirected, came back, or was paid back in full"`
 
+	Earlier     string `json:"earlier_payout_no,omitempty" doc:"The payout that the request named as its earlier one. Returned only by get-payout"`
+	OpenDispute string `json:"open_dispute,omitempty" doc:"ID of the dispute about the payout that awaits its ruling. Returned only by get-payout"`
+
 	PlatformDecides bool `json:"platform_decides,omitempty" doc:"For an owner, whether to approve or reject it as the platform, if they have that role too. Returned only to the console, by get-payout"`
 
 	AllowanceLeft *Money `json:"allowance_left,omitempty" doc:"What is left of the order's allowance, if the payout is replaceable but its amount no longer fits. Returned only by get-payout"`

@@ -8249,6 +8249,9 @@ components:
           examples:
             - ORDER_AMOUNT_EXCEEDED
           type: string
+        earlier_payout_no:
+          description: The payout that the request named as its earlier one. Returned only by get-payout
+          type: string
         entry:
           description: Where the payout was requested; automated if an automated agent requested it
           type: string
@@ -8295,6 +8298,9 @@ components:
         not_kept:
           description: "Whether the payout is PAID, but the customer does not have its money: it was misdirected, came back, or was paid back in full"
           type: boolean
+        open_dispute:
+          description: ID of the dispute about the payout that awaits its ruling. Returned only by get-payout
+          type: string
         order_no:
           type: string
         order_payee:
@@ -17907,6 +17913,12 @@ paths:
               schema:
                 type: string
           description: Metrics in the Prometheus text format
+        "400":
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+          description: The address or a header is invalid
         "401":
           content:
             application/problem+json:

@@ -113,7 +113,9 @@ func (s *Handlers) describeOpen(doc *huma.OpenAPI) {
 		{"get-sandbox", sandboxPath, "Check whether payouts and SMS are simulated", map[string]*huma.Response{"200": {
 			Description: "The sandbox status", Content: map[string]*huma.MediaType{"application/json": {Schema: s.router.Schema(types.Sandbox{})}},
 		}}},
-		{"metrics", "/metrics", "Retrieve Prometheus metrics", map[string]*huma.Response{"401": {
+		{"metrics", "/metrics", "Retrieve Prometheus metrics", map[string]*huma.Response{"400": {
+			Description: "The address or a header is invalid", Content: refusal,
+		}, "401": {
 			Description: "The request has no valid token. Only a sandbox answers a direct request on loopback without one", Content: refusal,
 		}, "403": {
 			Description: "The token may not use get-health", Content: refusal,

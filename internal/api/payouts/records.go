@@ -130,6 +130,7 @@ func (s *Handlers) recordRoutes() {
 		if err == nil {
 			err = s.addChain(ctx, &body)
 		}
+		body.Earlier, body.OpenDispute = page.Rows[0].Earlier, page.Rows[0].Dispute
 		if body.Status == string(domain.Rejected) {
 			body.Rejection = page.Rows[0].FailureWhy
 		}

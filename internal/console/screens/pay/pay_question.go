@@ -246,11 +246,11 @@ func (p *payView) checkOvertaken(v *shell.Visit) error {
 	return nil
 }
 
-// isUnrelated reports whether a payout is known to have another reason than the form, and to name no earlier payout.
+// isUnrelated reports whether a payout is known to stand apart from the form's follow-up.
 func (p *payView) isUnrelated(v *shell.Visit, no string) (unrelated bool) {
 	err := parts.EachEvent(v, no, func(event domain.Event) {
 		if e, ok := event.(domain.PayoutRequested); ok {
-			unrelated = e.Reason != p.Reason && e.Earlier == "" && e.Replaces == "" && e.AdditionalTo == nil
+			unrelated = payout.StandsApart(&e.PayoutTerms, p.Reason)
 		}
 	})
 	return err == nil && unrelated

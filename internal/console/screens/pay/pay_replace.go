@@ -141,21 +141,11 @@ func (p *payView) dropResolvedCase(v *shell.Visit) error {
 	if p.Case == "" || p.isSentAgain(v) || !v.Can("list-payout-events") { // agents cannot read the case itself
 		return nil
 	}
-	no, isResolved := domain.PayoutOfDispute(p.Case), false
-	err := parts.EachEvent(v, no, func(event domain.Event) {
-		if e, ok := event.(domain.DisputeResolved); ok && e.Dispute == p.Case {
-			isResolved = true
-		}
-	})
+	disputed, err := v.Merchant.Payout(v.Context(), domain.PayoutOfDispute(p.Case))
 	if client.IsNotFound(err) {
 		return nil
 	}
-	if err != nil || !isResolved {
-		return err
-	}
-	disputed, err := v.Merchant.Payout(v.Context(), no)
-	owesRest := disputed.Owed != nil && disputed.Owed.Dispute == p.Case
-	if err != nil || owesRest {
+	if err != nil || payout.AwaitsFollowUp(&disputed, p.Case) {
 		return err
 	}
 	p.Case = ""
@@ -226,29 +216,15 @@ func (p *payView) keepCase(v *shell.Visit, no string) error {
 	if p.Case != "" || p.InPanel || !v.Can("list-payout-events") {
 		return nil
 	}
-	disputed := ""
-	err := parts.EachEvent(v, no, func(event domain.Event) {
-		switch e := event.(type) {
-		case domain.PayoutRequested:
-			disputed = e.Earlier
-		case domain.PayoutRefused:
-			disputed = e.Earlier
-		}
-	})
-	if err != nil || disputed == "" {
+	was, err := v.Merchant.Payout(v.Context(), no)
+	if err != nil || was.Earlier == "" {
 		return err
 	}
-	err = parts.EachEvent(v, disputed, func(event domain.Event) {
-		switch e := event.(type) {
-		case domain.DisputeOpened:
-			p.Case = e.Dispute
-		case domain.DisputeResolved:
-			p.Case = ""
-		}
-	})
+	disputed, err := v.Merchant.Payout(v.Context(), was.Earlier)
 	if client.IsNotFound(err) { // a request may name anything as its earlier payout
 		return nil
 	}
+	p.Case = disputed.OpenDispute
 	return err
 }
 
