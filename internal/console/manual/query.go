@@ -42,21 +42,7 @@ func startsAt(text, term string, at int) bool {
 	if term == "" || !strings.HasPrefix(text[at:], term) {
 		return false
 	}
-	startsWord := at == 0 || !isWordByte(text[at-1]) || !isWordByte(text[at])
-	return startsWord && (len(term) >= shortestStem || endsWord(text[at+len(term):]))
-}
-
-// shortestStem is the length below which a term starts too many other words, as "add" does "additional".
-const shortestStem = 4
-
-var endings = []string{"ing", "ed", "s"}
-
-// endsWord reports whether at most an ending comes before the next word.
-func endsWord(rest string) bool {
-	for _, ending := range endings {
-		rest = strings.TrimPrefix(rest, ending)
-	}
-	return rest == "" || !isWordByte(rest[0])
+	return at == 0 || !isWordByte(text[at-1]) || !isWordByte(text[at])
 }
 
 // index returns the first offset, from a given one on, at which the term starts, or -1.
@@ -90,7 +76,7 @@ type query struct {
 // Filler words and question words say nothing about the subject, but would match most sections.
 var (
 	fillerWords = strings.Fields(`a an the i me my we our you your it its this that is are was were be been do does did
-		has have can could should how what when where why which who to of in on at by for from with and or not no please
+		has have can could should how what when where why which to of in on at by for from with and or not no please
 		didn't doesn't don't isn't wasn't hasn't can't cannot won't need want see there`)
 	questionWords = strings.NewReplacer("怎么办", " ", "怎么", " ", "怎样", " ", "如何", " ", "为什么", " ")
 )
@@ -128,9 +114,12 @@ func parseQuery(typed string) query {
 	return q
 }
 
+// shortestStem is the length below which a stem starts too many other words, as "add" does "additional".
+const shortestStem = 4
+
 // stem drops an English ending, so that "refunds" and "refunded" find each other.
 func stem(word string) string {
-	for _, ending := range endings {
+	for _, ending := range []string{"ing", "ed", "s"} {
 		if rest, ok := strings.CutSuffix(word, ending); ok && len(rest) >= shortestStem {
 			return rest
 		}
