@@ -5,11 +5,14 @@ package cli
 import (
 	"bytes"
 	"errors"
+	"io"
 	"net/http"
+	"net/http/cookiejar"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"syscall"
@@ -136,6 +139,52 @@ func TestReadmePage(t *testing.T) {
 	if code := s.stop(os.Interrupt.(syscall.Signal)); code != problem.ExitOK {
 		t.Errorf("Ctrl-C: it exits with %d: %s", code, s.errs.String())
 	}
+	t.Run("make demo", func(t *testing.T) {
+		makefile, err := filepath.Abs(filepath.Join(guidesRoot, "Makefile"))
+		check(t, err)
+		// The binary is built already. .ci/run itself runs make build and make test.
+		followFirstLink(t, tmp, "make -f '"+makefile+"' --assume-old=build demo", regexp.MustCompile(`http://\S+as=owner`))
+	})
+	t.Run("own shop", func(t *testing.T) {
+		line := regexp.MustCompile("`(bin/amends serve [^`]+)`").FindStringSubmatch(readPage(t, "README.md"))
+		if line == nil {
+			t.Fatal("the README has no line that starts a shop")
+		}
+		page := followFirstLink(t, tmp, "AMENDS_LISTEN=127.0.0.1:0 "+line[1], regexp.MustCompile(`http://\S+/console/[\w/?=&.-]+`))
+		if !strings.Contains(page, `type="password"`) {
+			t.Errorf("the link does not ask for the first password:\n%s", page)
+		}
+	})
+}
+
+// followFirstLink types a line into a terminal, returns the page of the link that it prints, and presses Ctrl-C.
+func followFirstLink(t *testing.T, dir, line string, link *regexp.Regexp) string {
+	t.Helper()
+	if _, err := exec.LookPath("script"); err != nil || runtime.GOOS != "linux" {
+		t.Skip("skipped: there is no util-linux script to provide a terminal")
+	}
+	s := &running{t: t, cmd: exec.Command("script", "--quiet", "--command", line, os.DevNull)}
+	s.cmd.Dir, s.cmd.Stdout, s.cmd.Stderr = dir, &s.errs, &s.errs
+	s.cmd.Env = append(os.Environ(), "HOME="+dir, "LC_ALL=C", "NO_COLOR=1", "SHELL=/bin/sh")
+	keyboard, err := s.cmd.StdinPipe()
+	check(t, err)
+	check(t, s.cmd.Start())
+	defer func() {
+		_, err := io.WriteString(keyboard, "\x03")
+		check(t, err, s.cmd.Wait())
+	}()
+	s.until("it prints a link", func() bool { return link.MatchString(s.errs.String()) })
+	jar, err := cookiejar.New(nil)
+	check(t, err)
+	resp, err := (&http.Client{Jar: jar}).Get(link.FindString(s.errs.String()))
+	check(t, err)
+	defer resp.Body.Close()
+	page, err := io.ReadAll(resp.Body)
+	check(t, err)
+	if resp.StatusCode != http.StatusOK {
+		t.Errorf("%s prints a link that answers %s:\n%s", line, resp.Status, s.errs.String())
+	}
+	return string(page)
 }
 
 var readmeReplay = regexp.MustCompile("(?s)```text\n((?:Received|已收到).*?)```")
