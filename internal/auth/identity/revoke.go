@@ -180,10 +180,11 @@ type Listed struct {
 }
 
 // Tokens lists what was issued, the oldest first: what still counts and, as long as
-// there is room, what is over. Tokens of StepUp are not among them.
+// there is room, what is over. Tokens of StepUp are not among them. It reads the ring again,
+// because a revocation that works through the list must not miss what another process has just issued.
 func (r *Ring) Tokens() ([]Listed, error) {
+	s := r.reload()
 	now := r.clock.Now()
-	s := r.look(now)
 	if s.err != nil {
 		return nil, fmt.Errorf("list tokens: %w", s.err)
 	}

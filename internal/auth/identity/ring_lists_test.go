@@ -36,6 +36,17 @@ func TestLists(t *testing.T) {
 	}
 }
 
+func TestListHasWhatAnotherProcessHasJustIssued(t *testing.T) {
+	w := newWorld(t)
+	_, issued, err := w.openRing().Issue(ctx, amy)
+	must(t, err)
+	all, err := w.ring.Tokens()
+	must(t, err)
+	if len(all) != 1 || all[0].ID != issued.ID || all[0].State != "live" {
+		t.Errorf("the list is %+v", all)
+	}
+}
+
 // TestListsAreBounded: what is over makes room, what is not stays.
 func TestListsAreBounded(t *testing.T) {
 	over := func(n int) bool { return n < 3 }
