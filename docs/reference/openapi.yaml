@@ -24145,7 +24145,7 @@ paths:
         - finance
   /v1/merchants/{merchant}/owner:
     put:
-      description: Ends the former owner's login, roles at the merchant, tokens, second factor, webhooks and automated agents, the tokens that they issued, and the merchant's API keys. Cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains.
+      description: Ends the former owner's login, roles at the merchant, tokens, second factor, webhooks and automated agents, the tokens that they issued, and the merchant's API keys and tokens. If it is the only merchant, those include the keys for all merchants that can pay but cannot manage merchants. Cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list the revoked keys, and what remains.
       operationId: change-owner
       parameters:
         - description: Merchant ID

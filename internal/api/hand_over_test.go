@@ -42,6 +42,41 @@ func TestHandOverIsRefusedWhereItDoesNotFit(t *testing.T) {
 	try(409, admin, "owner", types.HandOverShop) // the new owner has a login
 }
 
+func TestNewOwnerAndKeysForAllMerchants(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		query   string
+		several bool
+		status  int // of the key that pays
+	}{
+		"only merchant":     {"", false, 401},
+		"kept":              {"?keep_keys=true", false, 200},
+		"several merchants": {"", true, 200},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorldWith(t, func(*Options) {})
+			w.open()
+			issue := func(account, abilities string) string {
+				return w.tokenIn(w.send(asPlatform, "POST", "/v1/tokens", types.AccessTokenIssue{Role: "platform", Account: account, Abilities: abilities}))
+			}
+			site, backend, reports := issue("site", "request-payouts"), issue("backend", "manage-merchants,request-payouts"), issue("reports", "read-records")
+			if c.several {
+				w.openAs("m2", "chief", "bob")
+			}
+			var changed types.Changed
+			w.want(w.send(backend, "PUT", m1+"/owner"+c.query, types.Operator{ID: "li", Phone: "+8613700137000"}), 200, &changed)
+			w.tokensAre(c.status, site)
+			w.tokensAre(200, backend, reports)
+			for _, holder := range []string{"platform/site", "platform/backend", "platform/reports"} {
+				if named := strings.Contains(strings.Join(changed.Notes, "\n"), holder); named == c.several {
+					t.Errorf("%s is named: %t, in %q", holder, named, changed.Notes)
+				}
+			}
+		})
+	}
+}
+
 func TestClaimLinksOutlastAForgottenPassword(t *testing.T) {
 	t.Parallel()
 	for name, leave := range map[string]func(*world){

@@ -52,12 +52,13 @@ var outlasting = []struct{ cells, name, from string }{
 	{". . . . L L . . E E L r r r . . E E", "shop's key", "token"},
 	{". . . . L L . . L L . r r r . . L L", "key's webhook", ""},
 	{". . . . L L . . L . L r r r . . L L", "shop's chat", "connection"},
-	{". . . . . . . . . . L . . . . E . E", "backend's key", ""},
+	{". . . . L L . . E . L r r r . . E E", "only shop's key for all merchants", ""},
+	{". . . . L L . . L . L . . . . E L E", "backend's key", ""},
 	{". . . . . . . . . . L . . . . . . L", "platform's webhook", ""},
 	{". . . . . . . . . . E . . . . . . E", "administrator's invitation", "invite-platform-member"},
 	{". . . . . . . . . . L . . . . . . L", "recovery key", "download-recovery-key recovery_key"},
 	{". . . . . . . . . . E . . . . . . E", "administrator's NATS subscription", ""},
-	{". . . . . . . . . . L . . . . E . E", "backend's NATS subscription", ""},
+	{". . . . L L . . L . L . . . . E L E", "backend's NATS subscription", ""},
 	{"E E E E . . . . . . . E E E . . . .", "agent's SMS code", ""},
 	{". . . . L L p E E . . E E E p . E E", "owner's SMS code", ""},
 	{"E E E E . . . . . . . E E E . . . .", "agent's cover", ""},
@@ -237,7 +238,8 @@ func newStaffedShop(t *testing.T, administrator string) *staffedShop {
 	}
 	issue("agent's token", "agent", "m1", "amy", "")
 	issue("owner's token", "owner", "m1", "boss", "")
-	s.holdSubscriptions(t, admin, issue("backend's key", "platform", "", "backend", "request-payouts,read-events"))
+	s.holdSubscriptions(t, admin, issue("backend's key", "platform", "", "backend", "manage-merchants,request-payouts,read-events"))
+	issue("only shop's key for all merchants", "platform", "", "site", "write-orders,request-payouts")
 	key := issue("shop's key", "platform", "m1", "shop", "manage-merchants,manage-webhooks,request-payouts")
 	s.shopKey = key.ID
 	amy := s.holdToken("agent's session", "agent/amy.", s.tokenIn(s.accept(s.invitation(admin, "agent", "amy"), "amy")))

@@ -12,22 +12,29 @@ import (
 	"github.com/amends-ledger/amends/internal/auth/access"
 	"github.com/amends-ledger/amends/internal/auth/remaining"
 	"github.com/amends-ledger/amends/internal/auth/users"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// EndAccessOfOwner ends what a former owner could log in or pay with, beside that role.
-func (s *Handlers) EndAccessOfOwner(ctx context.Context, c *route.Call, former users.Grant, keepKeys bool) error {
+// EndAccessOfOwner ends what a former owner could log in or pay with, beside that role. The notes name the revoked tokens.
+func (s *Handlers) EndAccessOfOwner(ctx context.Context, c *route.Call, former users.Grant, keepKeys bool) (notes []string, _ error) {
 	if s.Users == nil || former.Account == "" {
-		return nil
+		return nil, nil
 	}
 	d, err := s.users(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var all remaining.Inventory
 	if err := s.readCredentials(ctx, &all); err != nil {
-		return err
+		return nil, err
 	}
-	return s.endAccess(ctx, c, d, all.AccessOfOwner(former, keepKeys))
+	merchants, err := s.Reader.CountMerchants(ctx, 2)
+	if err != nil {
+		return nil, err
+	}
+	all.SingleShop = merchants == 1
+	ending := all.AccessOfOwner(former, keepKeys)
+	return ending.Notes(texts.In(string(c.Lang))), s.endAccess(ctx, c, d, ending)
 }
 
 // handOver invites a new owner to the role g, and ends the keys that change-owner has kept.
@@ -36,7 +43,8 @@ func (s *Handlers) handOver(ctx context.Context, c *route.Call, d *users.Directo
 	if err != nil {
 		return nil, err
 	}
-	if err := s.EndAccessOfOwner(ctx, c, former, false); err != nil {
+	revoked, err := s.EndAccessOfOwner(ctx, c, former, false)
+	if err != nil {
 		return nil, err
 	}
 	left := remaining.AfterOwnerChange(s.remainingOf(ctx, c, remaining.Leaver{Role: former}))
@@ -51,7 +59,7 @@ func (s *Handlers) handOver(ctx context.Context, c *route.Call, d *users.Directo
 		return nil, err // nobody learns the code
 	}
 	out := s.invitation(c, link, code)
-	out.Notes = domain.Several(remaining.Notes(left))
+	out.Notes = domain.Several(append(revoked, remaining.Notes(left)...))
 	return route.OK(out), nil
 }
 

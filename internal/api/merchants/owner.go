@@ -16,8 +16,8 @@ func (s *Handlers) ownerRoutes() {
 	route.Add(s.router, huma.Operation{
 		OperationID: "change-owner", Method: http.MethodPut, Path: "/v1/merchants/{merchant}/owner",
 		Summary: "Change a merchant's owner", Tags: []string{"merchants"}, Errors: route.CommandErrors,
-		Description: "Ends the former owner's login, roles at the merchant, tokens, second factor, webhooks and automated agents, the tokens that they issued, and the merchant's API keys. " +
-			"Cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list what remains.",
+		Description: "Ends the former owner's login, roles at the merchant, tokens, second factor, webhooks and automated agents, the tokens that they issued, and the merchant's API keys and tokens. If it is the only merchant, those include the keys for all merchants that can pay but cannot manage merchants. " +
+			"Cancels their unconfirmed payouts. An agent who becomes the owner is removed as an agent. The new owner can add the former one as an agent. The notes list the revoked keys, and what remains.",
 	}, s.changeOwner)
 }
 
@@ -31,6 +31,7 @@ func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *struct {
 		return nil, err
 	}
 	command := domain.ChangeOwner{Owner: domain.Operator{ID: in.Body.ID, Phone: phone}}
+	var revoked []string
 	out, err := s.Logins.ChangeEnding(ctx, c, in.Key, command, func(events []domain.Event) (ends func() error) {
 		var leaving []users.Grant
 		var former users.Grant
@@ -50,9 +51,11 @@ func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *struct {
 			if err := s.RemoveOwnersWebhooks(ctx, c); err != nil {
 				return err
 			}
-			if err := s.Logins.EndAccessOfOwner(ctx, c, former, in.KeepKeys); err != nil {
+			notes, err := s.Logins.EndAccessOfOwner(ctx, c, former, in.KeepKeys)
+			if err != nil {
 				return err
 			}
+			revoked = append(revoked, notes...)
 			return s.Logins.EndRoles(ctx, c, leaving)
 		}
 	})
@@ -60,7 +63,8 @@ func (s *Handlers) changeOwner(ctx context.Context, c *route.Call, in *struct {
 		return nil, err
 	}
 	if changed, ok := eventIn[domain.OwnerChanged](&out.Body); ok {
-		out.Body.Notes = s.Logins.NotesOnLeaving(ctx, c, users.Grant{Role: domain.RoleOwner, Merchant: c.Merchant, Account: changed.Former})
+		left := s.Logins.NotesOnLeaving(ctx, c, users.Grant{Role: domain.RoleOwner, Merchant: c.Merchant, Account: changed.Former})
+		out.Body.Notes = append(revoked, left...)
 	}
 	return out, nil
 }

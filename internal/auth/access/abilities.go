@@ -145,13 +145,12 @@ func NeedsAbility(p identity.Principal, what, ability string) *Denial {
 	return needsAbility(p, what, []string{ability})
 }
 
-// IsShopsOwn reports whether a key can send or steer money, and needs no more than one merchant. On a ledger with one merchant
-// such a key is that merchant's unless its issuer says otherwise, so that it ends with a change of owner.
+// IsShopsOwn reports whether a key can send or steer money, and is not the platform's by managing merchants. On a ledger
+// with one merchant such a key is that merchant's, even if it covers all, so that it ends with a change of owner.
 func IsShopsOwn(key identity.Abilities) bool {
 	names := key.Names()
 	pays := slices.Contains(names, RequestPayouts) || slices.Contains(names, WriteOrders) || slices.Contains(names, HandleTasks)
-	ofTheLedger := slices.Contains(names, ManageMerchants) || slices.Contains(names, ReadMetrics)
-	return pays && !ofTheLedger
+	return pays && !slices.Contains(names, ManageMerchants)
 }
 
 // ParseAbilities checks the comma-separated abilities of a new key, and puts them in order.

@@ -62,7 +62,7 @@ func TestIsShopsOwn(t *testing.T) {
 	for key, want := range map[identity.Abilities]bool{
 		RequestPayouts: true, WriteOrders + "," + ReadRecords: true, HandleTasks: true,
 		"": false, ReadEvents: false, RecordTopUps: false,
-		RequestPayouts + "," + ManageMerchants: false, WriteOrders + "," + ReadMetrics: false,
+		RequestPayouts + "," + ManageMerchants: false, WriteOrders + "," + ReadMetrics: true,
 	} {
 		if got := IsShopsOwn(key); got != want {
 			t.Errorf("%q: got %v", key, got)

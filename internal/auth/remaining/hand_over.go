@@ -2,10 +2,12 @@ package remaining
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/internal/auth/identity"
 	"github.com/amends-ledger/amends/internal/auth/users"
+	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
 // A hand-over, unlike a removal, leaves the person nothing to log in or pay with.
@@ -16,12 +18,28 @@ type Access struct {
 	Tokens []identity.Listed
 }
 
+// Notes has one note, if any token ends, with the accounts whose programs need new ones.
+func (a Access) Notes(words *texts.Language) []string {
+	if len(a.Tokens) == 0 {
+		return nil
+	}
+	var holders []string
+	for _, t := range a.Tokens {
+		holders = append(holders, holderOf(t))
+	}
+	slices.Sort(holders)
+	return []string{words.Say("remaining.revoked", "what", strings.Join(slices.Compact(holders), ", "))}
+}
+
 // AccessOfOwner returns what a former owner still has at their merchant: their login's other roles, the
 // tokens that they issued, and the shop's keys unless the platform keeps them.
 func (in *Inventory) AccessOfOwner(former users.Grant, keepKeys bool) Access {
 	l := in.listing(Leaver{Role: former}, nil)
 	issued := l.issuedTokens()
-	stays := func(t identity.Listed) bool { return t.Merchant != former.Merchant || keepKeys && !issued[t.ID] }
+	stays := func(t identity.Listed) bool {
+		kept := keepKeys && !issued[t.ID]
+		return kept || l.merchantOf(t) != former.Merchant
+	}
 	return Access{
 		Roles:  slices.DeleteFunc(l.otherRoles(), func(g users.Grant) bool { return g.Merchant != former.Merchant }),
 		Tokens: slices.DeleteFunc(l.knownTokens(), stays),

@@ -10,13 +10,14 @@ import (
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/auth/access"
 	"github.com/amends-ledger/amends/internal/auth/identity"
 	"github.com/amends-ledger/amends/internal/auth/users"
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
 
-// maxItems is the limit of the lists in responses.
-const maxItems = 200
+// maxItems is the limit of the lists in responses, less one for Access.Notes.
+const maxItems = 199
 
 // Leaver is a role, or else the IDs of tokens.
 type Leaver struct {
@@ -131,6 +132,19 @@ func (l *listing) owns(merchant string) bool {
 	return l.who.isOwner() && merchant == l.who.Role.Merchant
 }
 
+// ownsOnlyShop reports whether the leaver may know the keys for all merchants, and the reader may learn of them.
+func (l *listing) ownsOnlyShop() bool { return l.who.isOwner() && l.SingleShop && l.OnlyMerchant == "" }
+
+// merchantOf returns the merchant whose token it is, or "" for the platform.
+func (l *listing) merchantOf(t identity.Listed) string {
+	if t.Merchant == "" && l.ownsOnlyShop() && access.IsShopsOwn(t.Abilities()) {
+		return l.who.Role.Merchant
+	}
+	return t.Merchant
+}
+
+func holderOf(t identity.Listed) string { return nameOf(users.Grant{Role: t.Role, Account: t.Subject}) }
+
 func nameOf(g users.Grant) string { return domain.Actor{Role: g.Role, ID: g.Account}.String() }
 
 var plainWord = regexp.MustCompile(`^[\w.@/-]+$`)
@@ -182,7 +196,7 @@ func (l *listing) addShop() {
 
 func (l *listing) addTokens() {
 	for _, t := range l.knownTokens() {
-		l.add(types.Remaining{Kind: "token", ID: t.ID, Merchant: t.Merchant}, nameOf(users.Grant{Role: t.Role, Account: t.Subject}), "token", "revoke", t.ID)
+		l.add(types.Remaining{Kind: "token", ID: t.ID, Merchant: l.merchantOf(t)}, holderOf(t), "token", "revoke", t.ID)
 	}
 }
 
@@ -208,7 +222,9 @@ func (l *listing) knownTokens() (all []identity.Listed) {
 			continue
 		}
 		ofProgram := t.Abilities() != "" || t.Role == domain.RolePlatform
-		ofShop := ofProgram && l.owns(t.Merchant)
+		forOnlyShop := t.Merchant == "" && l.ownsOnlyShop()
+		reachesShop := l.owns(t.Merchant) || forOnlyShop
+		ofShop := ofProgram && reachesShop
 		if ofShop || issued[t.ID] {
 			all = append(all, t)
 		}
