@@ -111,7 +111,7 @@ func untypable(words []string) string {
 	if !cmd.Runnable() {
 		return "it is no verb by itself"
 	}
-	if slices.Contains(words, "--merchant") && call.ScopeOf(verbPath(cmd)) == call.OfLedger {
+	if slices.Contains(words, "--merchant") && call.ScopeOf(verbPath(cmd)) == call.AcrossShops {
 		return "it refuses --merchant"
 	}
 	for _, w := range words {

@@ -125,7 +125,7 @@ func (a *app) begin(cmd *cobra.Command) error {
 	if !slices.Contains([]string{"auto", "always", "never"}, a.Color) {
 		return problem.Usage("invalid --color %s: use auto, always or never", a.Color)
 	}
-	if a.Given("merchant") && call.ScopeOf(verbPath(cmd)) == call.OfLedger {
+	if a.NamesOne() && call.ScopeOf(verbPath(cmd)) == call.AcrossShops {
 		return problem.Usage("%s is about the whole ledger, and takes no --merchant: remove the flag", cmd.CommandPath())
 	}
 	if a.Given("merchant") && a.Merchant == "" && call.ScopeOf(verbPath(cmd)) == call.OfShops { // an unset variable in a script must not mean all

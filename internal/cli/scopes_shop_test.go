@@ -42,7 +42,7 @@ var payoutStates = map[string]string{
 
 // moreExamples are run beside those of the help.
 var moreExamples = map[string][]string{
-	"token revoke": {"amends token revoke TOKEN", "amends token revoke --whole-merchant"},
+	"token revoke": {"amends token revoke --whole-merchant"},
 	"webhooks rm":  {"amends webhooks rm WEBHOOK"}, "webhooks renew": {"amends webhooks renew WEBHOOK"},
 	"webhooks test": {"amends webhooks test WEBHOOK"}, "webhooks replay": {"amends webhooks replay WEBHOOK --from 0"},
 	"webhooks deliveries": {"amends webhooks deliveries WEBHOOK"},
@@ -66,7 +66,7 @@ var moreExamples = map[string][]string{
 func (s stockedShop) fill(path, example, receiver string) []string {
 	return exampleArgs(strings.NewReplacer(
 		examplePayout, s.payouts[cmp.Or(payoutStates[path], "paid")], "10001", s.order, "bea@example.com", s.customer, "anna@example.com", s.customer,
-		"BREAK", "D-"+s.order+"-B1", "F-1", "F-"+s.order, "TOKEN", s.token, "CODE", s.code, "ATTACHMENT", fmt.Sprintf("%x", sha256.Sum256([]byte(s.attachment()))), "WEBHOOK", s.webhook, "POLICY", "limits-"+s.order,
+		"BREAK", "D-"+s.order+"-B1", "F-1", "F-"+s.order, "CODE", s.code, "ATTACHMENT", fmt.Sprintf("%x", sha256.Sum256([]byte(s.attachment()))), "WEBHOOK", s.webhook, "POLICY", "limits-"+s.order,
 		"refund-31", "refund-"+s.order, "bank-1001", "bank-"+s.order, "2026-12-01 2027-01-01", "2026-03-01 2026-03-03", "2026-12", "2026-03", ".xlsx", ".csv",
 		" --merchant shop1", "", " --merchant m1", "", " shop1", " "+s.id, "https://shop.example", receiver, "https://ledger.example", receiver,
 		"/mnt/backups/amends", "backups", "s3://backups/amends", "backups",

@@ -28,14 +28,15 @@ func TestEveryCommandHasAScope(t *testing.T) {
 		switch scope := call.ScopeOf(path); {
 		case scope == 0 && !onlyGroups(cmd):
 			t.Errorf("amends %s declares no scope", path)
-		case scope == call.OfLedger:
+		case scope == call.OfLedger, scope == call.AcrossShops:
 			a := &app{Call: &call.Call{}}
 			a.Env = func(string) string { return "" }
 			found, _, err := a.root().Find(strings.Fields(path))
 			check(t, err)
 			check(t, found.ParseFlags([]string{"--home", t.TempDir(), "--merchant", "toys"}))
-			if err := a.begin(found); err == nil || problem.Of(err).Exit != problem.ExitUsage {
-				t.Errorf("amends %s accepts --merchant: %v", path, err)
+			err = a.begin(found)
+			if refused := err != nil && problem.Of(err).Exit == problem.ExitUsage; refused != (scope == call.AcrossShops) {
+				t.Errorf("amends %s with --merchant: %v", path, err)
 			}
 		}
 	}
@@ -159,39 +160,6 @@ func TestCommandsOfShopsReachWhomTheyName(t *testing.T) {
 					}
 				}
 			})
-		}
-	}
-}
-
-// A key that covered all merchants would outlast a change of owner, and reach the next shop.
-func TestKeyThatPaysBelongsToTheOnlyShop(t *testing.T) {
-	if testing.Short() {
-		t.Skip("long: opens a ledger many times")
-	}
-	t.Parallel()
-	home := filepath.Join(t.TempDir(), "home")
-	must(t, 0, "merchant", "register", "toys", "--phone", "13800138000", "--home", home)
-	keys := map[string]struct {
-		flags     string
-		ofTheShop bool
-	}{
-		"pays":     {"--can request-payouts", true},
-		"orders":   {"--can write-orders,read-records", true},
-		"approves": {"--can handle-tasks", true},
-		"reads":    {"--can read-events", false},
-		"backend":  {"--can manage-merchants,request-payouts", false},
-		"metrics":  {"--can write-orders,read-metrics", false},
-		"platform": {"--can request-payouts --role platform", false},
-		"dash":     {"--can request-payouts --merchant -", false},
-	}
-	for subject, key := range keys {
-		must(t, 0, append(strings.Fields("token issue --subject "+subject+" "+key.flags), "--home", home)...)
-	}
-	must(t, 0, "merchant", "owner", "--owner", "ning", "--phone", "13900139000", "--home", home)
-	left := must(t, 0, "token", "ls", "-o", "jsonl", "--home", home)
-	for subject, key := range keys {
-		if ended := !strings.Contains(left, `"subject":"`+subject+`"`); ended != key.ofTheShop {
-			t.Errorf("the key with %s ended with the owner: %v", key.flags, ended)
 		}
 	}
 }

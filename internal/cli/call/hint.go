@@ -13,7 +13,8 @@ func (c *Call) Hint(parts ...string) string {
 	isImplied := c.server != nil && c.Merchant == c.server.Merchant
 	scope := ScopeOf(strings.Join(parts, " "))
 	isDecision := scope == OfShops || strings.HasPrefix(line, "amends recover") // there, a selected merchant would be a guess
-	if c.Merchant != "" && !isImplied && scope != OfLedger && (!isDecision || c.Given("merchant")) {
+	takesMerchant := scope != OfLedger && scope != AcrossShops
+	if c.Merchant != "" && !isImplied && takesMerchant && (!isDecision || c.Given("merchant")) {
 		line += " --merchant " + problem.Quoted(c.Merchant)
 	}
 	if c.server != nil && c.Given("context") {

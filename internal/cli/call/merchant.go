@@ -28,7 +28,9 @@ const (
 	// OfShops grants access, sends money or data, or changes limits. With several merchants it needs --merchant,
 	// because a selected one must neither narrow it nor be passed over: see Call.Meant.
 	OfShops
-	// OfLedger refuses --merchant.
+	// AcrossShops refuses to be given one merchant, because it would act on the money of others or show their data.
+	AcrossShops
+	// OfLedger has no use for a merchant, and ignores --merchant.
 	OfLedger
 )
 
@@ -42,9 +44,10 @@ var Scopes = map[Scope][]string{
 		"rails cancel", "rails sandbox next", "rails sandbox settle", "webhooks", "token ls", "token revoke",
 		"recover", "restore", "context add", "context step-up", "config show",
 	},
-	OfShops: {"rails add", "notices add", "token issue", "user invite", "policy publish", "policy allowance"},
+	OfShops:     {"rails add", "notices add", "token issue", "user invite", "policy publish", "policy allowance"},
+	AcrossShops: {"user reset", "statement files", "statement download", "statement withdraw", "funds", "audit sample", "sms add"},
 	OfLedger: {
-		"user reset", "statement files", "statement download", "statement withdraw", "funds", "audit extends", "audit key", "audit page", "audit sample", "audit witness", "audit witnesses", "verify",
+		"audit extends", "audit key", "audit page", "audit witness", "audit witnesses", "verify",
 		"rails ls", "rails test", "rails sandbox ls", "rails sandbox clear", "sms", "notices ls", "notices test", "mappings", "token check", "token keys",
 		"serve", "worker", "config check", "config push", "config reference", "config rm", "context ls", "context rm", "context select", "context show",
 		"doctor", "fsck", "backup", "history", "anew", "store", "projections", "clock", "bench", "demo", "backfill", "simulate", "man", "version",
@@ -87,16 +90,12 @@ func (c *Call) Meant(ctx context.Context, several func(context.Context) (bool, e
 	return "", nil
 }
 
-// Granted is Meant for access. Whoever has selected the only merchant grants access to it, and not to later ones.
-// saysAll is for a command that covers all merchants by its own words.
+// Granted is Meant for access. saysAll is for a command that covers all merchants by its own words.
 func (c *Call) Granted(ctx context.Context, saysAll bool, several func(context.Context) (bool, error)) (string, error) {
-	if saysAll {
-		return c.Meant(ctx, func(context.Context) (bool, error) { return false, nil })
+	if saysAll && !c.Given("merchant") {
+		return "", nil
 	}
-	if _, err := c.Meant(ctx, several); err != nil || c.Merchant == AllMerchants {
-		return "", err
-	}
-	return c.Merchant, nil
+	return c.Meant(ctx, several)
 }
 
 // HasSeveral reports whether the ledger has several merchants. It is false for a caller who cannot list them, whose
@@ -151,15 +150,6 @@ func isForbidden(err error) bool {
 func (c *Call) HomeHasSeveral(ctx context.Context) (bool, error) {
 	ids, err := c.firstMerchantsAtHome(ctx)
 	return len(ids) > 1, err
-}
-
-// HomeOnlyMerchant returns the data directory's merchant, or "" unless there is exactly one.
-func (c *Call) HomeOnlyMerchant(ctx context.Context) (string, error) {
-	ids, err := c.firstMerchantsAtHome(ctx)
-	if len(ids) != 1 {
-		return "", err
-	}
-	return ids[0], err
 }
 
 // firstMerchantsAtHome reads only the log, unless the directory is served. So it works while the settings that are

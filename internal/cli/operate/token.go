@@ -87,7 +87,6 @@ func (a *App) tokenIssue() *cobra.Command {
 			"for all; --role platform also says all. Removing an agent or changing a phone revokes that account's tokens.\n\n" +
 			"For a program, pass --can. The token is then an API key: it can do only what its abilities include,\n" +
 			"its role is platform unless you pass --role, and it lasts until it is revoked unless you pass --ttl.\n" +
-			"With one merchant, a key that can pay is for that merchant alone, unless it can manage merchants or read metrics.\n" +
 			"The ability record-top-ups cannot be combined with another.",
 	}
 	f := cmd.Flags()
@@ -120,7 +119,7 @@ func (a *App) tokenIssue() *cobra.Command {
 			return problem.Usage("--can: %v", err)
 		}
 		if !within {
-			if g.Merchant, err = a.merchantOfToken(ctx, g.Abilities, saysAll); err != nil {
+			if g.Merchant, err = a.Granted(ctx, saysAll, a.HomeHasSeveral); err != nil {
 				return err
 			}
 		}
@@ -153,15 +152,6 @@ func (a *App) tokenIssue() *cobra.Command {
 		return nil
 	}
 	return cmd
-}
-
-// merchantOfToken returns the merchant to which a token is limited, or "" for all. saysAll is as for call.Call.Granted.
-func (a *App) merchantOfToken(ctx context.Context, can identity.Abilities, saysAll bool) (string, error) {
-	merchant, err := a.Granted(ctx, saysAll, a.HomeHasSeveral)
-	if err != nil || saysAll || a.Merchant != "" || !access.IsShopsOwn(can) {
-		return merchant, err
-	}
-	return a.HomeOnlyMerchant(ctx)
 }
 
 // agentLookupTimeout keeps token issue quick on a ledger that is busy or slow to open.
@@ -300,18 +290,6 @@ func (a *App) tokenRevoke() *cobra.Command {
 		before, err := ring.Tokens()
 		if err != nil {
 			return err
-		}
-		ofAnother := func(t identity.Listed) bool { return t.Merchant != merchant && slices.Contains(ids, t.ID) }
-		if i := slices.IndexFunc(before, ofAnother); merchant != "" && i >= 0 {
-			return problem.Usage("token %s is not limited to merchant %s: revoke it without --merchant", before[i].ID, problem.OneLine(merchant))
-		}
-		// Two merchants can each have an amy.
-		isNamesake := func(t identity.Listed) bool {
-			return t.State == "live" && t.Subject == subject && t.Merchant != "" && t.Merchant != a.Merchant
-		}
-		if i := slices.IndexFunc(before, isNamesake); a.Merchant != "" && !a.Given("merchant") && i >= 0 {
-			return problem.Usage("%s also has a token in merchant %s: pass --merchant ID for one merchant, or --merchant %s for all",
-				problem.OneLine(subject), problem.OneLine(before[i].Merchant), call.AllMerchants)
 		}
 		defer a.noteRemaining(ctx, ring, before)
 		if len(ids) == 0 {
