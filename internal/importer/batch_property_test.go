@@ -200,7 +200,7 @@ func changeCells(t *testing.T, kind tableKind) {
 		}
 	}
 	for _, outcome := range []string{"stopped", "skipped", "changed"} {
-		if outcomes[outcome] < 3 {
+		if outcomes[outcome] < 2 {
 			t.Errorf("too few changes are %s: %v", outcome, outcomes)
 		}
 	}

@@ -101,11 +101,11 @@ type ElsewhereRow struct {
 	partial bool     // an optional cell was dropped or cut
 	overdue []string // remarks of a row that is recorded already
 
-	ownRemarks      int    // how many of its remarks are about its own cells
+	ownRemarks      int    // how many of its remarks only a person can judge
 	formerReference string // under which 0.11.0 recorded it, which read no day such as 12.21
 }
 
-// HasOnlyRemarks reports whether nothing but its own cells holds a row back: no line, other sheet or payout.
+// HasOnlyRemarks reports whether only a person can say if a row was paid: no line, other sheet, record or payout explains it.
 func (r ElsewhereRow) HasOnlyRemarks() bool {
 	return r.IsOffered() && r.Remarks != nil && len(r.Remarks) == r.ownRemarks
 }

@@ -99,7 +99,7 @@ type attempt struct {
 	record *pairedRecord
 
 	isAnswered bool // by the latest request that it was meant for
-	isPayout   bool // only a payout of the ledger holds it back
+	isPayout   bool // it is evidently a payout of the ledger
 
 	own       *types.PaidElsewhere // the record that undoing the table releases
 	unsourced *types.PaidElsewhere // the record of unknown source that has the row's reference

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -77,11 +78,30 @@ func (e *Elsewhere) look(ctx context.Context, m client.Merchant) error {
 		case a.record != nil:
 			a.Recorded, a.overdue, a.Remarks = true, a.Remarks, nil
 		case a.result.PayoutNo != "":
-			a.Remarks = append(a.Remarks, a.Say("elsewhere.row.payout", "payout", a.result.PayoutNo))
-			a.isPayout = len(a.Remarks) == 1 && matches[a.result.PayoutNo] == 1
+			e.notePayout(ctx, m, a, matches[a.result.PayoutNo] == 1)
 		}
 	}
 	return nil
+}
+
+// notePayout holds back a row with the amount of a payout. It needs no answer only if that payout moved money, has no
+// other row, and differs neither in day nor in reason.
+func (e *Elsewhere) notePayout(ctx context.Context, m client.Merchant, a *attempt, isOnlyRow bool) {
+	p, err := m.Payout(ctx, a.result.PayoutNo) // one that cannot be read is asked about
+	isOn := func(at *time.Time) bool { return a.traits.fit(traitsOf(p.Reason, "", "", at, e.terms.Zone, false)) }
+	fits := err == nil && slices.ContainsFunc([]*time.Time{p.RequestedAt, cmp.Or(p.PaidAt, p.RequestedAt)}, isOn)
+	isTest, message := p.Rail == types.SandboxRail, "elsewhere.row.payout"
+	if isTest {
+		if !fits || !a.traits.isDated() {
+			return
+		}
+		message = "elsewhere.row.test"
+	}
+	a.isPayout = fits && !isTest && isOnlyRow && a.Remarks == nil
+	a.Remarks = append(a.Remarks, a.Say(message, "payout", a.result.PayoutNo))
+	if !a.isPayout {
+		a.ownRemarks++
+	}
 }
 
 // withDetectedAmounts returns the rows with the amounts that are read unless a mapping names another column, as it does
@@ -105,7 +125,7 @@ func (e *Elsewhere) withDetectedAmounts() (all []*attempt, heading string) {
 	return all, heading
 }
 
-// Decide is Sheet.Ask. A row that only matches a payout of Amends is left out without a question. An undo has none if
+// Decide is Sheet.Ask. A row that is evidently a payout of Amends is left out without a question. An undo has none if
 // the ledger knows the table.
 func (e *Elsewhere) Decide(action ElsewhereAction) error {
 	isKnown := e.knownSource() != ""

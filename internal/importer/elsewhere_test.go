@@ -2,8 +2,11 @@ package importer_test
 
 import (
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
@@ -248,6 +251,17 @@ func TestAnotherColumnOfAmountsAddsNothingUnasked(t *testing.T) {
 	}
 }
 
+func TestPastPayoutsThatEqualTheirOrdersAreAskedAbout(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	s.check(s.As(apitest.Platform).Merchant("m1").PutOrder(t.Context(), "small", types.OrderFacts{Customer: "lily", Total: apitest.CNY("80.00")}))
+	for heading, asks := range map[string]bool{"金额": true, "amount": false} {
+		if asked := s.asks("订单号," + heading + strings.Repeat("\nsmall,80", 3)); strings.Contains(asked, "amount=金额") != asks {
+			t.Errorf("%s: %s", heading, asked)
+		}
+	}
+}
+
 func TestPastPayoutsAskWhatABatchDoes(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
@@ -274,6 +288,22 @@ func TestPastPayoutsAskWhatABatchDoes(t *testing.T) {
 	}
 }
 
+// payByBank makes the sandbox's payouts look like those of a real rail.
+func (s *pastShop) payByBank() {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Del("Accept-Encoding")
+		response := httptest.NewRecorder()
+		s.Server.ServeHTTP(response, r)
+		w.Header().Set("Content-Type", response.Header().Get("Content-Type"))
+		w.WriteHeader(response.Code)
+		fmt.Fprint(w, strings.ReplaceAll(response.Body.String(), `"rail":"sandbox"`, `"rail":"bank"`))
+	}))
+	s.t.Cleanup(server.Close)
+	api, err := client.New(server.URL, client.Options{Tokens: apitest.Owner})
+	s.check(err)
+	s.owner = api.Merchant("m1")
+}
+
 func TestRowThatMatchesAPayoutIsLeftOut(t *testing.T) {
 	t.Parallel()
 	s := openPastShop(t)
@@ -290,6 +320,21 @@ func TestRowThatMatchesAPayoutIsLeftOut(t *testing.T) {
 	_, err = s.owner.AwaitPayout(t.Context(), paid)
 	s.check(err)
 	request("o2")
+	p, err := s.owner.Payout(t.Context(), paid)
+	s.check(err)
+	const header = "订单号,金额,原因,日期\n"
+	same, earlier := header+"o1,5,quality,"+p.PaidAt.Format(time.RFC3339), header+"o1,5,quality,2020-01-01"
+	for file, asks := range map[string]bool{"订单号,金额\no1,5": false, earlier: false, same: true} {
+		if asked := s.asks(file); strings.Contains(asked, paid) != asks || !asks && s.send(file, importer.ElsewhereAction{DryRun: true}).Changed != 1 {
+			t.Errorf("beside a test, %q asks %q", file, asked)
+		}
+	}
+	s.payByBank()
+	for file, asks := range map[string]bool{same: false, earlier: true, header + "o1,5,shipping,": true} {
+		if asked := s.asks(file); strings.Contains(asked, paid) != asks {
+			t.Errorf("%q asks %q", file, asked)
+		}
+	}
 	const file = "订单号,金额\no1,5\no1,6\no2,5" // the request on o2 has paid nothing yet
 	if r := s.send(file, importing); r.Changed != 2 || len(r.LeftOut) != 1 || !strings.Contains(r.LeftOut[0].What, paid) {
 		t.Errorf("%+v", r)

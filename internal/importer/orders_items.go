@@ -65,6 +65,14 @@ func (o *fileOrder) restoreTotal() {
 	}
 }
 
+// countRequests adds the items' unpaid requests to another item's refund. Each may hide an earlier refund, and the
+// stored sum cannot show that, because it does not say which items it is for.
+func (o *fileOrder) countRequests() {
+	if o.Refunded.Minor > 0 && o.Refunded.Minor < o.Total.Minor {
+		o.Refunded.Minor = min(o.Refunded.Minor+o.refund.requested, o.Total.Minor)
+	}
+}
+
 // continueRefund adds the refund of a row that leaves the total to an earlier one.
 func (r *Orders) continueRefund(o *fileOrder, row Row) {
 	m, assumed := r.refunded(o, row)

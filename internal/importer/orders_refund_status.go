@@ -16,7 +16,7 @@ var (
 	refundNone   = foldWords("无售后", "否", "no")
 	refundClosed = foldWords(
 		"已取消", "已关闭", "已撤销", "已拒绝", "退款取消", "退款已取消", "退款已关闭", "售后取消", "售后已取消", "售后已关闭",
-		"退款关闭", "退款關閉", "售后关闭", "售後關閉", "无售后或售后取消", "closed", "cancelled", "canceled", "rejected", "declined",
+		"退款关闭", "退款關閉", "售后关闭", "售後關閉", "closed", "cancelled", "canceled", "rejected", "declined",
 	)
 	refundPaid = foldWords("已全额退款", "同意退款，退款成功", "退款完成", "退款已完成")
 	refundPart = foldWords("部分退款", "已部分退款", "部分退款成功", "partially refunded")
@@ -40,7 +40,8 @@ const maxStateChars = 64
 type refundStatus struct {
 	open, paid, closed bool
 	unknown            []string // sorted
-	hides              bool     // the amount is that of an open request, behind which an earlier refund may be
+	hides              bool     // the amount is that of an unpaid request, behind which an earlier refund may be
+	requested          int64    // that amount, in minor units, unless the status says that nothing was refunded
 }
 
 func saysRefundPaid(status string) bool {
@@ -73,6 +74,7 @@ func (s *refundStatus) add(row refundStatus) {
 	s.paid = s.paid || row.paid
 	s.closed = s.closed || row.closed
 	s.hides = s.hides || row.hides
+	s.requested = min(s.requested+row.requested, domain.MaxMinor)
 	if len(row.unknown) > 0 {
 		s.unknown = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.unknown, row.unknown))))
 	}

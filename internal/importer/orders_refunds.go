@@ -47,16 +47,21 @@ var requestAmount = regexp.MustCompile(`^([买買]家|申[请請])?退款金[额
 // the row gives none. A successful refund without an amount is assumed to be the whole total: less could overpay.
 func (r *Orders) refunded(o *fileOrder, row Row) (m domain.Money, assumed bool) {
 	status := r.refundStatus(row)
-	unpaid := (status.open || status.closed) && requestAmount.MatchString(columns.Fold(r.in.Heading("refunded")))
-	status.hides = unpaid && status.open
-	o.refund.add(status)
 	amount, state, items := row.Text("refunded"), row.Text("refund_state"), row.Text("refund_items")
+	unpaid := (status.open || status.closed) && requestAmount.MatchString(columns.Fold(r.in.Heading("refunded")))
+	denied := amount != "" && slices.Contains(noRefund, domain.FoldWord(state))
+	overruled := denied && !isNoAmount(amount)
+	status.hides = unpaid || overruled
+	if unpaid && !denied && items == "" {
+		status.requested = row.amount("refunded", o.Total.Currency).Minor
+	}
+	o.refund.add(status)
 	switch {
 	case unpaid && items != "":
 		return row.refundItems(o.Total.Currency), false
 	case state != "" && isNoAmount(amount) && items == "" && refundSucceeded(state, r.policies) && !r.afterRefunds:
 		return o.Total, true
-	case unpaid, saysNoRefund(amount), amount != "" && slices.Contains(noRefund, domain.FoldWord(state)):
+	case unpaid, denied, saysNoRefund(amount):
 		return domain.Money{Currency: o.Total.Currency}, false
 	case amount != "":
 		m, _, _ = row.Signed("refunded", o.Total.Currency)

@@ -10,6 +10,7 @@ import (
 	"github.com/amends-ledger/amends/api/types"
 	"github.com/amends-ledger/amends/client"
 	"github.com/amends-ledger/amends/domain"
+	"github.com/amends-ledger/amends/internal/sheet/columns"
 )
 
 // Store stores the orders for a merchant, or for all, in batches. It calls progress with the number
@@ -137,6 +138,9 @@ func (r *Orders) requests(done *OrderResult, send func(types.OrderPut) error) er
 		}
 		if !r.afterRefunds {
 			o.restoreTotal()
+		}
+		if !r.afterRefunds && r.in.Together() == columns.Add {
+			o.countRequests()
 		}
 		done.noteMissing(o, showsRefunds)
 		o.State = o.refund.state(o.State, r.policies)

@@ -69,8 +69,13 @@ func TestFilesInSequence(t *testing.T) {
 		"withdrawn":                  {[]string{sent, requested, closed}, "completed 129.00 0.00"},
 		"paid":                       {[]string{requested, paid}, "completed 129.00 20.00"},
 		"paid, then stale files":     {[]string{paid, requested, closed, sent}, "completed 129.00 20.00"},
-		"paid beside an open one":    {[]string{paid + second}, "refund_open 168.00 20.00"},
-		"and then a stale closure":   {[]string{paid + second, closed + "\n#,,39,已发货,,"}, "completed 168.00 20.00"},
+		"paid beside an open one":    {[]string{paid + second}, "refund_open 168.00 59.00"},
+		"one that hides a paid one":  {[]string{paid + "\n#,,39,已发货,,", requested + "\n#,,39,已发货,退款成功,30"}, "refund_open 168.00 50.00"},
+		"paid beside a closed one":   {[]string{paid + "\n#,,39,已发货,退款关闭,39"}, "completed 168.00 20.00"},
+		"a rejected one, dated":      {[]string{dated + "#,80,completed,refunded,20,1", dated + "#,80,completed,rejected,20,2"}, "completed 80.00 20.00"},
+		"a withdrawn one, dated":     {[]string{dated + "#,80,completed,refunded,20,1", dated + "#,80,completed,无售后或售后取消,30,2"}, "completed 80.00 20.00"},
+		"a correction, dated":        {[]string{dated + "#,80,completed,refunded,20,1", dated + "#,80,completed,,0,2"}, "completed 80.00 0.00"},
+		"and then a stale closure":   {[]string{paid + second, closed + "\n#,,39,已发货,,"}, "completed 168.00 59.00"},
 		"a second request, dated":    {[]string{dated + "#,80,completed,refunded,20,1", dated + "#,80,completed,pending,30,2"}, "refund_open 80.00 20.00"},
 		"deducted, whatever follows": {[]string{net + "#,70,交易成功,退款成功,30", net + "#,70,交易成功,退款关闭,30"}, "completed 100.00 30.00"},
 		"all requested, not shipped": {[]string{items + "#,,129,买家已付款,退款中,129"}, "refund_open 129.00 0.00"},
@@ -141,8 +146,12 @@ func TestListOfRefundsIsPointedOut(t *testing.T) {
 	t.Parallel()
 	s := newShop(t)
 	const refunded = "order_no,total,refunded\nA,8,1\nB,8,1\nC,8,1\nD,8,1\n"
+	withStatus := func(status string) string {
+		return strings.ReplaceAll("order_no,total,refund_state\nA,8,#\nB,8,#\nC,8,#\nD,8,#\nE,8,#\n", "#", status)
+	}
 	for file, want := range map[string]bool{
 		refunded: false, refunded + "E,8,1\n": true, refunded + "E,8,0\n": false,
+		withStatus("退款关闭"): true, withStatus("无售后或售后取消"): false,
 		"order_no,total,refund_id\nA,8,r1\n": true, "order_no,total,refund_id,state\nA,8,r1,paid\n": false,
 	} {
 		if got := s.preview(file).RefundList; got != want {

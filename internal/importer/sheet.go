@@ -172,13 +172,16 @@ func saidIn(line cell.Row) (all []string) {
 	return all
 }
 
-// misleads returns why a workbook does not show what a row holds, or "".
+// misleads returns why a workbook does not show what a batch's row holds, or "". Leaving out a past payout is not safe:
+// package sheet reads its marks as in any file that moves no money.
 func (r Row) misleads(currency domain.Currency) string {
+	if !r.of.isBatch() {
+		return ""
+	}
 	for i, c := range r.Cells {
 		switch {
 		case c.Marks&cell.Struck != 0:
 			return r.Say("row.struck", "cell", r.cellName(i))
-		case !r.of.isBatch(): // package sheet reads its other marks as in any file that moves no money
 		case c.Marks&cell.Covered != 0:
 			return r.Say("row.covered", "cell", r.cellName(i), "text", inQuotes(c.Text))
 		case c.Marks&cell.Uncomputed != 0:
@@ -186,7 +189,6 @@ func (r Row) misleads(currency domain.Currency) string {
 		}
 	}
 	switch amount := r.Cell("amount"); {
-	case !r.of.isBatch():
 	case amount.Unit != "" && !isUnitOf(amount.Unit, currency):
 		return r.Say("row.unit", "unit", columns.OneLine(amount.Unit), "currency", string(currency))
 	case amount.Marks&cell.Shared != 0: // for each row, or for all together?

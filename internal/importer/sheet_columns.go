@@ -38,7 +38,8 @@ type Column struct {
 	index map[*Table]int // on each sheet that has it; noCell if its value is the sheet's name or a fixed status
 	cells map[string]int // rows by text, without the empty ones
 
-	filled, empty    int // rows
+	filled, empty    int    // rows
+	placeholder      string // of an empty cell, such as a dash
 	hasFew, isHidden bool
 }
 
@@ -115,6 +116,9 @@ func (s *Sheet) collectColumns() (all []*Column) {
 		for i := range r.Cells {
 			text, _ := placed[t][i].text(r.Row)
 			placed[t][i].cells[text]++
+			if text == "" {
+				placed[t][i].placeholder = cmp.Or(placed[t][i].placeholder, textAt(r.Cells, i))
+			}
 		}
 		if t.Has("status") && t.Columns("status") == nil {
 			add(t, noCell, "status", "status", "status").cells[r.Text("status")]++
@@ -134,7 +138,19 @@ func (s *Sheet) collectColumns() (all []*Column) {
 		}
 		c.empty = max(0, c.empty-c.filled)
 	}
-	return slices.DeleteFunc(all, func(c *Column) bool { return len(c.cells) == 0 })
+	return slices.DeleteFunc(all, func(c *Column) bool {
+		isOfRemarks := c.Heading == "" || remarkHeading.MatchString(columns.Fold(c.Heading))
+		mayDeny := c.placeholder != "" && c.field == "" && !isOfRemarks && s.in.isBatch() // a dash is no approval
+		return c.filled == 0 && !mayDeny && !s.in.expectsValues(c)
+	})
+}
+
+// expectsValues reports whether an answer takes rows by a column's values. Then an empty column is no approval.
+func (in *Table) expectsValues(c *Column) bool {
+	return in.anyMapping(func(l *columns.Layout) bool {
+		hadStatuses := slices.ContainsFunc(l.Pay, isBare) || slices.ContainsFunc(l.Seen, c.isAbout)
+		return slices.ContainsFunc(l.Pay, c.isAbout) || c.field == "status" && hadStatuses
+	})
 }
 
 // nameOfColumn is its heading if that can name it: in a later file, other columns may stand before it.
@@ -202,6 +218,8 @@ func (s *Sheet) classify(c *Column) bool {
 	switch {
 	case c.Decides:
 		s.applyValues(c, isNamedNow)
+	case c.filled == 0:
+		c.Kind, c.Open, c.cells[c.placeholder] = Other, !isIgnored, c.empty
 	case c.field == "" && s.isRedundant(c, isIgnored):
 		c.Kind = Redundant
 	case c.empty > 0 && (isOfRemarks || !c.hasFew):

@@ -36,7 +36,7 @@ func (s *Sheet) addLines(t *Table, lines []cell.Row, rows []*SheetRow) {
 		said := saidIn(cells)
 		l := &SheetLine{Place: Place{t.label, cells[0].Line}, Text: columns.OneLine(strings.Join(said, " ")), Asks: len(rows) > 0}
 		for ; next < len(rows) && rows[next].Line < l.Line; next++ {
-			m := rows[next].amount(s.terms.Currency)
+			m := rows[next].amount("amount", s.terms.Currency)
 			total, subtotal = total+m.Minor, subtotal+m.Minor
 		}
 		l.Above, l.Below = rows[:next], rows[next:]
@@ -54,9 +54,9 @@ func (s *Sheet) addLines(t *Table, lines []cell.Row, rows []*SheetRow) {
 }
 
 // amount is zero if it cannot be read, which is reported elsewhere.
-func (r Row) amount(currency domain.Currency) domain.Money {
+func (r Row) amount(field string, currency domain.Currency) domain.Money {
 	r.flaws = new([]flaw)
-	m, _ := r.Money("amount", currency)
+	m, _ := r.Money(field, currency)
 	return m
 }
 

@@ -46,6 +46,9 @@ func (s *Sheet) findRemarks() {
 		if slices.ContainsFunc(r.Cells, func(c cell.Cell) bool { return c.Marks&cell.HiddenRow != 0 }) {
 			r.Remarks = append(r.Remarks, r.Say("sheet.remark.hidden"))
 		}
+		if i := slices.IndexFunc(r.Cells, func(c cell.Cell) bool { return c.Marks&cell.Struck != 0 }); i >= 0 {
+			r.Remarks = append(r.Remarks, r.Say("sheet.remark.struck", "cell", r.cellName(i)))
+		}
 		r.noteSecondValues(fields)
 		s.hasColours = s.hasColours || hasColour
 	}

@@ -154,6 +154,10 @@ func TestRememberedAnswerHoldsForTheValuesThatItSaw(t *testing.T) {
 		"a word among numbers":    {[]week{{"11,12", "ignore=甲"}}, "13,先别打", "asks"},
 		"days of payment":         {[]week{{"1.3,,1.4", "pay=甲:(empty)"}}, "2.7,2.8,", "o2"},
 		"by its letter":           {[]week{{"a,b,c,d", "ignore=D:D"}}, "e,f,g,h", "o0o1o2o3"},
+		"only placeholders":       {[]week{{"同意,-", "pay=甲:同意"}}, "-,无", "asks"},
+		"only empty cells":        {[]week{{"同意,驳回", "pay=甲:同意"}}, ",", "asks"},
+		"no day of payment yet":   {[]week{{"1.3,,1.4", "pay=甲:(empty)"}}, ",", "o0o1"},
+		"empty, and ignored":      {[]week{{"同意,同意", "ignore=甲"}}, ",", "o0o1"},
 		"a comma and a quote":     {[]week{{"it's ok,no", "pay=甲:it s ok"}}, "no,it's ok", "o1"},
 	} {
 		var saved *columns.Layout
@@ -313,6 +317,50 @@ func TestLineIsAnsweredWithTheNumbersThatItsQuestionHas(t *testing.T) {
 	} {
 		if rows, told, _ := outcomeOf(t, file, o); ordersOf(rows) != want {
 			t.Errorf("requests %q, want %q: %s", ordersOf(rows), want, told)
+		}
+	}
+}
+
+func TestEmptyColumnIsNoApproval(t *testing.T) {
+	t.Parallel()
+	book := batchBook(t, [][]string{{"订单号", "金额", "原因", "状态"}, {"o0", "5", "运费"}}, func(*excelize.File) error { return nil })
+	approved := remembered(t, nil, withColumn("状态", "审核通过"), "", Terms{})
+	approved.Columns["status"] = []string{"状态"}
+	for _, file := range [][]byte{withColumn("状态", ""), book} {
+		for want, mappings := range map[string][]*columns.Layout{
+			"o0": {nil, answer(t, "pay=(empty)")},
+			"":   {answer(t, "pay=同意"), answer(t, "pay=状态:同意"), approved},
+		} {
+			for _, l := range mappings {
+				if rows, told, _ := outcomeOf(t, file, Options{Mapping: l}); ordersOf(rows) != want {
+					t.Errorf("%+v requests %q, want %q: %s", l, ordersOf(rows), want, told)
+				}
+			}
+		}
+	}
+}
+
+func TestOnlyAWholeStatusMarksARowAsPaid(t *testing.T) {
+	t.Parallel()
+	for want, statuses := range map[bool]string{true: "已打款|已转账|微信已转|转好了|打款成功|Paid", false: "已打款一半|已打款，被退回|已打款失败|paid in part"} {
+		for status := range strings.SplitSeq(statuses, "|") {
+			if _, b, _, _ := outcomeWith(t, withColumn("状态", status), Options{}, Terms{}); b.Rows[0].Paid != want || b.Rows[0].IsTaken() {
+				t.Errorf("%s: %+v", status, b.Rows[0])
+			}
+		}
+	}
+}
+
+func TestStruckPastPayoutNeedsAnAnswer(t *testing.T) {
+	t.Parallel()
+	rows := [][]string{{"订单号", "金额", "原因"}, {"a1", "5", "运费"}, {"b2", "5", "运费"}}
+	for place, want := range map[string]int{"C2": 2, "B2": 1} { // a struck amount cannot be read
+		file := batchBook(t, rows, styled(place, place, struck))
+		if _, _, told, stopped := pastOutcome(t, file, Options{}); !stopped || !strings.Contains(told, "--pay-lines 2") {
+			t.Errorf("%s: %s", place, told)
+		}
+		if got, _, told, _ := pastOutcome(t, file, Options{PayLines: flagged("2")}); len(got) != want {
+			t.Errorf("%s, named: %v, %s", place, got, told)
 		}
 	}
 }

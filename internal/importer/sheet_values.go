@@ -76,6 +76,9 @@ func (c *Column) isAbout(entry string) bool {
 	return strings.HasPrefix(entry, foldCell(c.Name)+":") || c.Heading != "" && strings.HasPrefix(entry, foldCell(c.Heading)+":")
 }
 
+// isBare reports whether an entry of columns.Layout.Pay names no column, and so is about the status.
+func isBare(entry string) bool { return !strings.Contains(entry, ":") }
+
 // seen is a value's entry in columns.Layout.Seen. A value may be a person's name, and a mapping is never erased.
 func (c *Column) seen(v *Value) string {
 	sum := sha256.Sum256([]byte(foldCell(v.Text)))
@@ -123,7 +126,7 @@ func (s *Sheet) applyValues(c *Column, isNamed bool) {
 		is := func(entry string) bool { return named[foldCell(plainWord(entry))] }
 		return is(c.Name+":"+text) || is(c.Heading+":"+text) || isOnlyStatus && is(text)
 	}
-	isNamed = isNamed || isOnlyStatus && slices.ContainsFunc(in.givenNow().Pay, func(entry string) bool { return !strings.Contains(entry, ":") })
+	isNamed = isNamed || isOnlyStatus && slices.ContainsFunc(in.givenNow().Pay, isBare)
 	values := map[string]*Value{}
 	for _, v := range c.Values {
 		isKnown := false
@@ -140,7 +143,7 @@ func (s *Sheet) applyValues(c *Column, isNamed bool) {
 		isRetry := c.field == "status" && in.Has("payout_no") && (r.Text("payout_no") != "" || text == "FAULT") // of our own listing, which request judges
 		switch {
 		case !has, isRetry, v.Taken, v.Example != "" && takes(text):
-		case c.field == "status" && in.isBatch() && in.soundsContrary(text):
+		case c.field == "status" && in.isBatch() && paidStatus.MatchString(foldCell(text)):
 			r.Paid = true
 		default:
 			shown, answer := inQuotes(text), ""
@@ -173,10 +176,13 @@ const (
 var (
 	saysUnpaid = regexp.MustCompile(`(` + notYet + `|不用?)(重新?)?(` + payVerb + `|` + shortVerb + `($|\P{Han}))|` + payVerb + `失[败敗]|\bunpaid|\bnot (yet )?(paid|refunded)|\bto pay\b`)
 	saysPaid   = regexp.MustCompile(`已[^\P{Han}待未没沒意准诺諾请請]{0,3}` + payVerb + `|已` + shortVerb + `($|\P{Han})|` + shortVerb + `([好过過完]?了$|成功)|^(already )?(paid|refunded)\b`)
+	// paidStatus matches a whole status, because the rest may say that the payment failed: 已打款，被退回.
+	paidStatus = regexp.MustCompile(`^((already )?(paid|refunded)|(支付[宝寶]|微信|[银銀]行卡?|[线線]下|小[额額]|[红紅]包|[仅僅]){0,2}` +
+		`(已[经經]?` + shortVerb + `(完成|完[毕畢])?|已?` + shortVerb + `([好过過完]?了|成功)))$`)
 )
 
 // soundsContrary reports whether a text calls a batch paid, or past payouts unpaid. That never takes a row: it raises
-// a question about a title, a sheet or a note, or words why a row is left out.
+// a question about a title, a sheet or a note.
 func (in *Table) soundsContrary(text string) bool {
 	if in.isBatch() {
 		return saysPaid.MatchString(foldCell(text))

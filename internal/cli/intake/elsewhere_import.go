@@ -23,7 +23,7 @@ func (a *App) ElsewhereImport() *cobra.Command {
 			"  " + importer.ElsewhereForm.Names() + "\n\n" +
 			"The file is read like a batch: anything that could change which rows count as paid stops the import\n" +
 			"with a question, which names its answer for --columns, --pay-lines or --skip-lines. A row that matches\n" +
-			"a payout of Amends is left out, unless --pay-lines names it.\n\n" +
+			"a real payout of Amends is left out, unless --pay-lines names it.\n\n" +
 			"Rows may come in any order. Importing the same or a longer file adds only the new rows. A row with an\n" +
 			"unknown order or a future date is listed, the others are recorded, and the command exits with 2. The\n" +
 			"column that is read as note cannot be erased later.",

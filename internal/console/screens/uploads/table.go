@@ -29,6 +29,7 @@ type keptTable struct {
 
 	content     []byte
 	headerAdded bool            // the first line is the console's, not the user's
+	remarksOpen bool            // nobody has said whether the past payouts with remarks were paid
 	answers     *columns.Layout // without what is only detected
 	sheet       *importer.Sheet
 	lines       map[*importer.SheetLine]parts.SelectField // the questions about lines

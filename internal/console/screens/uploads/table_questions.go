@@ -144,6 +144,7 @@ func (t *keptTable) Open() int {
 	for _, list := range t.lines {
 		open[list.Value == ""]++
 	}
+	open[t.remarksOpen]++
 	return open[true]
 }
 

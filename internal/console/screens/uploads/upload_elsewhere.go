@@ -22,7 +22,7 @@ type elsewhereUploadView struct {
 	tablePage
 	Rows    []*pastRow
 	Plain   int                // rows that are only counted
-	Remarks *parts.SelectField // whether the rows of a long table start ticked despite their remarks
+	Remarks *parts.SelectField // whether the rows with remarks start ticked
 
 	Result       importer.ElsewhereResult
 	Done, Undone bool
@@ -58,8 +58,8 @@ func showElsewhereUpload(v *shell.Visit) (any, error) {
 	case view.Mistakes != nil:
 		return view, v.Wrong("upload.mistakes")
 	}
-	view.Digest, view.Ready = view.Sheet.digest(), view.Sheet.Open() == 0
 	rows := view.tick(v, table)
+	view.Digest, view.Ready = view.Sheet.digest(), view.Sheet.Open() == 0
 	if err := view.send(v, table); err != nil {
 		return view, err
 	}
@@ -67,12 +67,14 @@ func showElsewhereUpload(v *shell.Visit) (any, error) {
 	return view, nil
 }
 
-// tick applies the form's checkboxes to the table.
+// tick applies the form's checkboxes to the table. Rows with remarks need an answer: a payment that is left out can be made again.
 func (u *elsewhereUploadView) tick(v *shell.Visit, table *importer.Elsewhere) []*tableRow {
 	rows, toggled, takesRemarks := u.Sheet.rows(v), toggledTicks(v), false
-	if len(rows) > parts.RowsShown && slices.ContainsFunc(table.Records, importer.ElsewhereRow.HasOnlyRemarks) {
-		u.Remarks = new(parts.Selected(v, "remarks", v.Say("elsewhere_upload.held"), []display.KeyValue{{Key: "", Value: v.Say("several.unticked")}, {Key: "tick", Value: v.Say("elsewhere_upload.held.tick")}}))
-		takesRemarks = u.Remarks.Value != ""
+	if slices.ContainsFunc(table.Records, importer.ElsewhereRow.HasOnlyRemarks) {
+		u.Remarks = new(parts.Selected(v, "remarks", v.Say("elsewhere_upload.held"), []display.KeyValue{
+			{Key: "", Value: v.Say("several.choose")}, {Key: "tick", Value: v.Say("elsewhere_upload.held.tick")}, {Key: "some", Value: v.Say("elsewhere_upload.held.some")},
+		}))
+		takesRemarks, u.Sheet.remarksOpen = u.Remarks.Value == "tick", u.Remarks.Value == ""
 	}
 	for _, r := range rows {
 		if r.isOffered() && !table.Records[r.index].Recorded {

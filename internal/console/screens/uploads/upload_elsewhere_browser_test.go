@@ -68,6 +68,8 @@ func TestShopsOwnWorkbookInBrowser(t *testing.T) {
 		wang.Run(consoletest.Click(`.question.open :not(:checked)[value^="ignore="]`))
 	}
 	wang.Press("button[value=preview]")
+	wang.Run(chromedp.SetValue(chromedp.CSS("#f-remarks"), "some"))
+	wang.Press("button[value=preview]")
 	for _, line := range []string{"3", "5"} { // they have remarks
 		wang.Run(consoletest.Click(`[id="line-11月/` + line + `"] [name=tick]`))
 	}

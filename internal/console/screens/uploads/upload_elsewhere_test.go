@@ -23,6 +23,8 @@ func TestPastPayoutsWaitForEveryAnswer(t *testing.T) {
 	form := consoletest.ReadDocument(t, page).Forms[len(consoletest.ReadDocument(t, page).Forms)-1]
 	s.Wang.Submit(form, consoletest.With(form.Values(consoletest.IsHidden), "do", "import")).Shown.Lacks(t, `id="uploaded"`)
 	page = answerOn(s.Wang, t, page, "preview", "pay=财务:已转")
+	page.Lacks(t, `value="import"`)
+	page = s.Wang.PressOn(page, "preview", "remarks", "some")
 	if tickOf(t, page, 3) != nil || consoletest.HasAttribute(tickOf(t, page, 4), "checked") || !consoletest.HasAttribute(tickOf(t, page, 2), "checked") {
 		t.Errorf("the ticks are wrong: %s", page.HTML)
 	}
@@ -44,13 +46,13 @@ func TestPastPayoutsWaitForEveryAnswer(t *testing.T) {
 func TestLongTableOfPastPayoutsShowsWhatStandsOut(t *testing.T) {
 	t.Parallel()
 	s := consoletest.NewClearingSite(t)
-	s.Send(types.PayoutRequest{OrderNo: "o3", Money: apitest.CNY("4.00"), Reason: "quality"}, "PAID")
+	s.Send(types.PayoutRequest{OrderNo: "o3", Money: apitest.CNY("4.00"), Reason: "quality"}, "PAID") // in the sandbox, so it explains no row
 	file := "订单号,金额,备注\n" + strings.Repeat("o1,0.01,\n", parts.RowsShown) + "o2,3,老客\no3,4,\n"
 	page := s.Wang.Upload(consoletest.PastPayoutsPath, "past.csv", []byte(file))
-	page.Has(t, consoletest.English("elsewhere_upload.plain", "n", parts.RowsShown), "老客", consoletest.Fragment("elsewhere.row.payout"))
+	page.Has(t, consoletest.English("elsewhere_upload.plain", "n", parts.RowsShown+1), "老客")
 	page.Lacks(t, `id="line-2"`)
 	s.Wang.PressOn(s.Wang.PressOn(page, "preview", "remarks", "tick"), "import")
-	if len(s.RecordsOf("o1")) != parts.RowsShown || s.RecordsOf("o2") == nil || s.RecordsOf("o3") != nil {
+	if len(s.RecordsOf("o1")) != parts.RowsShown || s.RecordsOf("o2") == nil || s.RecordsOf("o3") == nil {
 		t.Errorf("o2 has %v, and o3 %v", s.RecordsOf("o2"), s.RecordsOf("o3"))
 	}
 }
