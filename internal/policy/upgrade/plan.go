@@ -112,10 +112,11 @@ func (s *survey) repair(stored *storedPolicy, c domain.Currency) domain.Policy {
 		add("supervisor_approval_max", p.AmountMax != nil)
 		add("closed_wallet_stops", !p.WalletRequired)
 	}
-	add("order_percent_max", true, domain.RuleOrderAmountExceeded)
+	// What an earlier version had, a person has removed.
+	add("order_percent_max", !stored.hadOrderLimit, domain.RuleOrderAmountExceeded)
 	// Its rule also guards payouts that are under way or in doubt, and listing it would let an approval pass those.
 	// The requester lifts the refusal by naming the earlier payout.
-	add("duplicate_minutes", true)
+	add("duplicate_minutes", !stored.hadDuplicateCheck)
 	return p
 }
 

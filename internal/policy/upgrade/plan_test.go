@@ -56,29 +56,32 @@ func TestPolicyRepairs(t *testing.T) {
 	empty, shop := published(1, domain.Policy{}), registered("m1", "CNY", "p")
 	maximum := domain.Policy{AmountMax: &domain.Money{Minor: 100, Currency: "CNY"}}
 	level := domain.NewerReleaseRequired{Level: safeLevel}
+	orderLimit := domain.Policy{OrderPercentMax: policy.Default("CNY").OrderPercentMax}
 	imported := domain.PolicyPublished{Name: "backfill-0123456789ab", Version: 1}
 	for name, c := range map[string]struct {
 		history
 		want string
 	}{
-		"no limits":            {history{empty, shop}, all},
-		"the default":          {history{published(1, domain.DefaultPolicy("CNY")), shop}, ""},
-		"unused":               {history{empty}, free},
-		"two currencies":       {history{empty, shop, registered("m2", "USD", "p")}, free},
-		"an open wallet":       {history{published(1, domain.Policy{WalletRequired: true})}, strings.TrimPrefix(free, "closed_wallet_stops ")},
-		"a higher minimum":     {history{published(1, domain.Policy{AmountMin: &domain.Money{Minor: 300_00, Currency: "CNY"}})}, free},
-		"a declined setting":   {history{empty, choice(declinedID + "name_unsettled")}, "closed_wallet_stops order_states_denied " + approvals + " payee_not_on_order"},
-		"accepted after all":   {history{empty, choice(declinedID + "name_unsettled"), choice(acceptedID + "name_unsettled")}, free},
-		"declined limits":      {history{empty, shop, choice(declinedID + "limits_missing:p@1"), published(2, domain.Policy{OrderCountMax: 1})}, "closed_wallet_stops " + approvals + " name_unsettled payee_not_on_order"},
-		"a later gap":          {history{published(1, maximum), shop, choice(declinedID + "limits_missing:p@1"), published(2, domain.Policy{})}, all},
-		"lifted since":         {history{empty, shop, domain.NewerReleaseRequired{Level: safeLevel}, published(2, domain.Policy{})}, ""},
-		"upgraded by 0.12.0":   {history{empty, shop, level, byUpgrade{published(2, maximum)}, choice(defaultsID)}, approvals},
-		"left by 0.12.0":       {history{empty, shop, level, choice(defaultsID)}, approvals},
-		"chosen after 0.12.0":  {history{empty, shop, level, byUpgrade{published(2, maximum)}, choice(defaultsID), published(3, maximum)}, ""},
-		"only the level":       {history{empty, shop, domain.NewerReleaseRequired{Level: safeLevel}}, all},
-		"an unfinished import": {history{domain.NewerReleaseRequired{Level: 8}, imported}, ""},
-		"no import":            {history{domain.NewerReleaseRequired{Level: 9}, empty}, free},
-		"an earlier import":    {history{domain.NewerReleaseRequired{Level: 7}, imported}, free},
+		"no limits":                 {history{empty, shop}, all},
+		"the default":               {history{published(1, domain.DefaultPolicy("CNY")), shop}, ""},
+		"unused":                    {history{empty}, free},
+		"two currencies":            {history{empty, shop, registered("m2", "USD", "p")}, free},
+		"an open wallet":            {history{published(1, domain.Policy{WalletRequired: true})}, strings.TrimPrefix(free, "closed_wallet_stops ")},
+		"a higher minimum":          {history{published(1, domain.Policy{AmountMin: &domain.Money{Minor: 300_00, Currency: "CNY"}})}, free},
+		"a declined setting":        {history{empty, choice(declinedID + "name_unsettled")}, "closed_wallet_stops order_states_denied " + approvals + " payee_not_on_order"},
+		"accepted after all":        {history{empty, choice(declinedID + "name_unsettled"), choice(acceptedID + "name_unsettled")}, free},
+		"declined limits":           {history{empty, shop, choice(declinedID + "limits_missing:p@1"), published(2, domain.Policy{OrderCountMax: 1})}, "closed_wallet_stops " + approvals + " name_unsettled payee_not_on_order"},
+		"a later gap":               {history{published(1, maximum), shop, choice(declinedID + "limits_missing:p@1"), published(2, domain.Policy{})}, all},
+		"lifted since":              {history{empty, shop, domain.NewerReleaseRequired{Level: safeLevel}, published(2, domain.Policy{})}, ""},
+		"upgraded by 0.12.0":        {history{empty, shop, level, byUpgrade{published(2, maximum)}, choice(defaultsID)}, approvals},
+		"left by 0.12.0":            {history{empty, shop, level, choice(defaultsID)}, approvals},
+		"chosen after 0.12.0":       {history{empty, shop, level, byUpgrade{published(2, maximum)}, choice(defaultsID), published(3, maximum)}, ""},
+		"a cleared order limit":     {history{published(1, orderLimit), shop, published(2, maximum), level, byUpgrade{published(3, maximum)}, choice(defaultsID)}, "duplicate_minutes"},
+		"a cleared duplicate check": {history{published(1, domain.Policy{DuplicateMinutes: 5}), shop, published(2, maximum), level, choice(defaultsID)}, "order_percent_max approval_rules"},
+		"only the level":            {history{empty, shop, domain.NewerReleaseRequired{Level: safeLevel}}, all},
+		"an unfinished import":      {history{domain.NewerReleaseRequired{Level: 8}, imported}, ""},
+		"no import":                 {history{domain.NewerReleaseRequired{Level: 9}, empty}, free},
+		"an earlier import":         {history{domain.NewerReleaseRequired{Level: 7}, imported}, free},
 	} {
 		var keys []string
 		for _, r := range c.plan(t).Policies {

@@ -46,6 +46,8 @@ type storedPolicy struct {
 	level                  int  // of the ledger, when that version was published
 	byUpgrade              bool // nobody has chosen what it lacks
 	gapSince               int  // the version from which on it has lacked the same basic limits
+
+	hadOrderLimit, hadDuplicateCheck bool // in any version
 }
 
 type merchant struct {
@@ -74,9 +76,12 @@ func (s *survey) note(stream string, event domain.Event, by domain.Actor) {
 		s.level = max(s.level, e.Level)
 	case domain.PolicyPublished:
 		next := &storedPolicy{PolicyPublished: e, level: s.level, byUpgrade: by == upgrader, gapSince: e.Version}
-		if was := s.policies[e.Name]; was != nil && gapOf(&was.Policy) == gapOf(&e.Policy) {
+		was := cmp.Or(s.policies[e.Name], next)
+		if gapOf(&was.Policy) == gapOf(&e.Policy) {
 			next.gapSince = was.gapSince
 		}
+		next.hadOrderLimit = was.hadOrderLimit || e.Policy.OrderPercentMax != nil
+		next.hadDuplicateCheck = was.hadDuplicateCheck || e.Policy.DuplicateMinutes > 0
 		s.policies[e.Name], s.upgraded = next, s.upgraded || s.level < safeLevel
 	case domain.AccessChanged:
 		s.noteChoice(e)
