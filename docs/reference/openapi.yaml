@@ -6471,7 +6471,7 @@ components:
           maxLength: 256
           type: string
         policy:
-          description: Name of the policy that applies to the merchant. A new merchant gets standard, or else the built-in policy of its currency. Required if the platform has published policies, and no standard in that currency
+          description: Name of the policy that applies to the merchant. A new merchant gets standard if that is published, or else the built-in policy of its currency, such as builtin-CNY. Required if the platform has published policies, and no standard in that currency
           examples:
             - standard
           maxLength: 64
@@ -10450,11 +10450,7 @@ components:
           description: The version of the agreement that the owner must have accepted. A new version stops payouts until the owner accepts it. With none, any version will do.
           type: string
         allowance_amount:
-          anyOf:
-            - $ref: "#/components/schemas/StoredMoney"
-            - enum:
-                - none
-              type: string
+          $ref: "#/components/schemas/StoredMoney"
           description: Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.
         allowance_reason:
           description: The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. All other limits apply, and reasons_allowed must list it.
@@ -10474,24 +10470,16 @@ components:
               type: string
           description: Minimum amount per payout.
         approval_floor:
-          anyOf:
-            - $ref: "#/components/schemas/StoredMoney"
-            - enum:
-                - none
-              type: string
+          $ref: "#/components/schemas/StoredMoney"
           description: approval_percent does not apply while an order's payouts total no more than this amount.
         approval_percent:
           description: A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.
           type: string
         approval_rules:
-          anyOf:
-            - items:
-                type: string
-              type: array
-            - enum:
-                - none
-              type: string
           description: Limits that send a request for approval instead of refusing it. Approval cannot override permissions, the wallet balance or arrears.
+          items:
+            type: string
+          type: array
         claim_links_to_staff:
           description: "If true, owners and agents can copy a payout's claim link. Each access is recorded, and payee_not_on_order applies to the account that claims with it: with require_approval, a link that an agent has seen needs the owner's approval after the claim; with forbid, staff cannot see it."
           type: boolean
@@ -10648,23 +10636,15 @@ components:
           $ref: "#/components/schemas/StoredMoney"
           description: "A payout above this amount waits for the platform's approval if its account did not come from the platform: staff typed it, uploaded it with the order, named the customer who claims it, or saw the claim link. This applies to the owner's requests too, and the owner cannot approve it."
         reason_labels:
-          anyOf:
-            - additionalProperties:
-                type: string
-              type: object
-            - enum:
-                - none
-              type: string
+          additionalProperties:
+            type: string
           description: Display names for reasons, by code. Each payout keeps the label that applied when it was requested.
+          type: object
         reasons_allowed:
-          anyOf:
-            - items:
-                type: string
-              type: array
-            - enum:
-                - none
-              type: string
           description: Allowed payout reasons. With none, any reason that is not denied is allowed.
+          items:
+            type: string
+          type: array
         reasons_denied:
           description: Denied payout reasons. This overrides reasons_allowed.
           items:
@@ -10707,11 +10687,7 @@ components:
               type: string
           description: Maximum number of exempt payouts per account per day; further payouts require a code.
         sms_exempt_max:
-          anyOf:
-            - $ref: "#/components/schemas/StoredMoney"
-            - enum:
-                - none
-              type: string
+          $ref: "#/components/schemas/StoredMoney"
           description: Largest amount that an owner can exempt from SMS verification. With none, no exemption is allowed.
         sms_exempt_phone_hours:
           anyOf:
@@ -33872,12 +33848,12 @@ paths:
           schema:
             description: Return loosened and notes without publishing
             type: boolean
-        - description: Change the limits of this merchant only, and put it under the policy. If other merchants have the policy or would get it, it is published as NAME-MERCHANT
+        - description: Change the limits of this merchant only, and put it under the policy. Refused if the policy is also for other merchants
           explode: false
           in: query
           name: merchant
           schema:
-            description: Change the limits of this merchant only, and put it under the policy. If other merchants have the policy or would get it, it is published as NAME-MERCHANT
+            description: Change the limits of this merchant only, and put it under the policy. Refused if the policy is also for other merchants
             maxLength: 128
             type: string
         - description: ETag from an earlier GET. The request fails with 412 if the resource has changed since

@@ -15,7 +15,7 @@ func TestRegistrationNamesAPolicy(t *testing.T) {
 		published, named string
 		gets             string // "" is a refusal
 	}{
-		"nothing published":           {"", "", "standard"},
+		"nothing published":           {"", "", "builtin-CNY"},
 		"the platform's standard":     {"standard", "", "standard"},
 		"a changed built-in one":      {"builtin-CNY", "", "builtin-CNY"},
 		"the template's name":         {"", "standard", "standard"},
@@ -25,9 +25,9 @@ func TestRegistrationNamesAPolicy(t *testing.T) {
 		"the platform's":              {"strict", "strict", "strict"},
 		"the built-in one, named":     {"strict", "builtin-CNY", "builtin-CNY"},
 		"another currency's":          {"strict", "builtin-USD", ""},
-		"only a built-in one":         {"builtin-USD", "", "standard"},
+		"only a built-in one":         {"builtin-USD", "", "builtin-CNY"},
 		"a numbered built-in one":     {"builtin-CNY-2", "", ""},
-		"only the policy of a replay": {"backfill-0123456789ab", "", "standard"},
+		"only the policy of a replay": {"backfill-0123456789ab", "", "builtin-CNY"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -67,9 +67,9 @@ func TestProfileChangeNamesAPublishedPolicy(t *testing.T) {
 	}
 	change("standard", 400)
 	change("", 400)
-	w.must(asPlatform, "PUT", "/v1/policies/standard", `{"currency":"CNY"}`)
-	change("standrad", 400)
-	change("standard", 200)
+	w.must(asPlatform, "PUT", "/v1/policies/strict", `{"currency":"CNY"}`)
+	change("strcit", 400)
+	change("strict", 200)
 	change("builtin-CNY", 200)
 }
 

@@ -49,39 +49,51 @@ func (w *world) wantMaximum(id, want string) {
 	}
 }
 
-func maximumOf(amount string) string { return `{"currency":"CNY","amount_max":"` + amount + `"}` }
+func maximumOf(amount string) string {
+	return `{"currency":"CNY","reasons_allowed":["shipping"],"amount_max":"` + amount + `"}`
+}
 
-func TestStandardReachesMerchantsThatNamedNoPolicy(t *testing.T) {
+func TestMerchantWithoutAPolicyHasOneAtOnce(t *testing.T) {
 	t.Parallel()
 	w := newWorldWith(t, lazyRoutes)
 	w.must(asPlatform, "PUT", m1, registration("CNY", ""))
-	w.fails(w.send(asPlatform, "PUT", "/v1/merchants/early", registration("USD", "")), 400, "INVALID_REQUEST") // standard has no currency yet
-	w.openOwn("m1", "CNY")
-	w.openOwn("late", "USD")
-	w.fails(w.send(asPlatform, "PUT", "/v1/policies/builtin-CNY", maximumOf("20.00")), 400, "INVALID_REQUEST")
-	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("20.00"))
-	w.openOwn("m2", "CNY")
-	for id, want := range map[string]string{"m1": "standard 20.00", "m2": "standard 20.00", "late": "builtin-USD 200.00"} {
-		w.wantMaximum(id, want)
-	}
-	w.fails(w.send(asPlatform, "PUT", "/v1/merchants/m3", registration("USD", "")), 400, "INVALID_REQUEST")
-	w.fails(w.send(asPlatform, "PATCH", "/v1/merchants/late", `{"policy":"standard"}`), 400, "INVALID_REQUEST")
+	w.must(asPlatform, "PUT", "/v1/merchants/m2", registration("USD", ""))
+	w.must("owner:m1:boss", "PUT", m1+"/sms-exemption", types.Exemption{Max: cny("10.00")})
+	w.wantMaximum("m1", "builtin-CNY 200.00")
+	w.wantMaximum("m2", "builtin-USD 200.00")
 }
 
-func TestMerchantsOnTheBuiltinPolicyDoNotDrawNewOnes(t *testing.T) {
+func TestFirstStandardMustReachAMerchant(t *testing.T) {
 	t.Parallel()
-	w, named := newWorldWith(t, lazyRoutes), registration("CNY", "")
-	named["profile"].(map[string]any)["policy"] = "builtin-CNY"
-	w.must(asPlatform, "PUT", m1, named)
-	w.must("owner:m1:boss", "PUT", m1+"/service", types.ServiceOpen{Agreement: "1.1"})
-	w.openOwn("m2", "CNY")
-	w.fails(w.send(asPlatform, "PUT", "/v1/policies/builtin-CNY", maximumOf("30.00")), 400, "INVALID_REQUEST")
-	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("20.00"))
-	w.must(asPlatform, "PUT", "/v1/policies/builtin-CNY", maximumOf("30.00"))
-	w.openOwn("m3", "CNY")
-	for id, want := range map[string]string{"m1": "builtin-CNY 30.00", "m2": "standard 20.00", "m3": "standard 20.00"} {
-		w.wantMaximum(id, want)
+	for name, c := range map[string]struct {
+		method, path string
+		body         any
+		status       int
+	}{
+		"all have the built-in policy": {"GET", m1, nil, 400},
+		"that has been changed":        {"PUT", "/v1/policies/builtin-CNY", maximumOf("30.00"), 200},
+		"one has standard": {"PUT", "/v1/merchants/m2", types.MerchantPut{
+			Profile: types.MerchantProfile{Zone: "UTC", Currency: "CNY", Policy: "standard"}, Owner: &types.Operator{ID: "boss", Phone: "+8613800138000"},
+		}, 200},
+		"it is published for the merchant": {"PUT", "/v1/policies/standard?merchant=m1", maximumOf("30.00"), 200},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorldWith(t, lazyRoutes)
+			w.openOwn("m1", "CNY")
+			w.must(asPlatform, c.method, c.path, c.body)
+			w.want(w.send(asPlatform, "PUT", "/v1/policies/standard", maximumOf("20.00")), c.status, nil)
+		})
 	}
+}
+
+func TestPolicyForTheOnlyMerchantKeepsItsName(t *testing.T) {
+	t.Parallel()
+	w := newWorldWith(t, lazyRoutes)
+	w.openOwn("m1", "CNY")
+	w.must(asPlatform, "PUT", "/v1/policies/standard?merchant=m1", maximumOf("150.00"))
+	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("20.00"))
+	w.wantMaximum("m1", "standard 20.00")
 }
 
 func TestPolicyForOneMerchantReachesNoOther(t *testing.T) {
@@ -90,38 +102,29 @@ func TestPolicyForOneMerchantReachesNoOther(t *testing.T) {
 	publish := func(name, merchant, amount string, more ...string) reply {
 		return w.send(asPlatform, "PUT", "/v1/policies/"+name+"?merchant="+merchant, maximumOf(amount), more...)
 	}
-	w.openOwn("m1", "CNY")
-	w.want(publish("standard", "m1", "150.00"), 200, nil)
-	w.openOwn("m2", "CNY")
-	w.wantMaximum("m1", "standard-m1 150.00")
-	w.wantMaximum("m2", "standard 200.00") // although m1 was the only merchant then
-
-	w.must(asPlatform, "PATCH", m1, `{"policy":"standard"}`)
 	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("100.00"))
-	w.want(w.send(asPlatform, "PUT", "/v1/policies/standard?merchant=m1&dry_run=true", maximumOf("900.00")), 200, nil)
+	w.openOwn("m1", "CNY")
+	w.openOwn("m2", "CNY")
+	w.fails(publish("standard", "m1", "900.00"), 400, "INVALID_REQUEST")
+	w.want(w.send(asPlatform, "PUT", "/v1/policies/own?merchant=m1&dry_run=true", maximumOf("900.00")), 200, nil)
 	w.wantMaximum("m1", "standard 100.00")
 	var changed types.Changed
-	if w.want(publish("standard", "m1", "900.00", "Idempotency-Key", "raise"), 200, &changed); len(changed.Loosened) != 1 {
+	if w.want(publish("own", "m1", "900.00", "Idempotency-Key", "raise"), 200, &changed); len(changed.Loosened) != 1 {
 		t.Errorf("the response lists %q as loosened", changed.Loosened)
 	}
-	w.wantMaximum("m1", "standard-m1 900.00")
+	w.wantMaximum("m1", "own 900.00")
 	w.wantMaximum("m2", "standard 100.00")
-
-	w.want(publish("standard", "m2", "50.00"), 200, nil) // later merchants get standard too
-	w.openOwn("m3", "CNY")
-	w.wantMaximum("m2", "standard-m2 50.00")
-	w.wantMaximum("m3", "standard 100.00")
+	w.fails(publish("standard", "m2", "50.00"), 400, "INVALID_REQUEST") // later merchants get standard too
+	w.fails(publish("own", "m2", "5.00"), 400, "INVALID_REQUEST")
 
 	w.must(asPlatform, "PATCH", m1, `{"policy":"standard"}`)
-	w.want(publish("standard", "m1", "900.00", "Idempotency-Key", "raise"), 200, nil)
+	w.want(publish("own", "m1", "900.00", "Idempotency-Key", "raise"), 200, nil)
 	w.wantMaximum("m1", "standard 100.00") // a retry assigns nothing
 
-	w.must(asPlatform, "PATCH", "/v1/merchants/m3", `{"policy":"standard-m1"}`)
-	w.fails(publish("standard", "m1", "5.00"), 400, "INVALID_REQUEST")
-	w.fails(publish("standard", "nobody", "5.00"), 404, "NOT_FOUND")
-	w.fails(w.send(asPlatform, "PUT", "/v1/policies/own?merchant=m2", `{"currency":"CNY"}`), 400, "INVALID_REQUEST") // it would raise 50.00
+	w.fails(publish("own", "nobody", "5.00"), 404, "NOT_FOUND")
+	w.fails(w.send(asPlatform, "PUT", "/v1/policies/own?merchant=m2", `{"currency":"CNY","reasons_allowed":["shipping"]}`), 400, "INVALID_REQUEST") // it would raise 100.00
 	w.fails(w.send(asPlatform, "PUT", "/v1/policies/own?merchant=m2", `{"currency":"USD","amount_max":"5.00"}`), 400, "INVALID_REQUEST")
-	w.wantMaximum("m3", "standard-m1 900.00")
+	w.wantMaximum("m2", "standard 100.00")
 }
 
 func TestAnswersOfAnOwnShop(t *testing.T) {

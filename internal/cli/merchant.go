@@ -45,7 +45,7 @@ func (p *profileFlags) flags(cmd *cobra.Command) {
 	f.BoolVar(&p.walletOpen, "wallet-open", false, "the merchant's enterprise wallet is open")
 	f.StringVar(&p.zone, "zone", "Asia/Shanghai", "IANA time `zone` for daily and monthly limits")
 	f.StringVar(&p.currency, "currency", "CNY", "ISO 4217 currency `code` of the wallet; cannot be changed later")
-	f.StringVar(&p.policy, "policy", "", "`name` of the platform policy that applies (default standard for a new merchant)")
+	f.StringVar(&p.policy, "policy", "standard", "`name` of the platform policy that applies")
 	f.StringVar(&p.payeeSource, "payee-source", "", "for your own shop, before its policy exists: `how` customers are paid: order, typed or claim")
 }
 

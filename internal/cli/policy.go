@@ -42,7 +42,7 @@ func (a *app) policyShow() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "show [NAME]", Short: "List policies, or print one as YAML", Args: cobra.MaximumNArgs(1),
 		Long: "List the published policies, or print the named one as YAML for policy check and policy publish.\n" +
-			"With --merchant, print the policy that applies to that merchant. With --template, print the defaults\n" +
+			"With --merchant, print the policy that applies to that merchant. With --template, print the built-in policy\n" +
 			"and a marketplace's rules on eligibility, with a comment on each key.",
 	}
 	cmd.Flags().BoolVar(&template, "template", false, "print the default policy as a commented template")
@@ -264,8 +264,8 @@ func (a *app) policyPublish() *cobra.Command {
 		Long: "Publish a new version of a policy. It applies from each merchant's next decision, when a copy is\n" +
 			"recorded in that merchant's event stream. A key that the file omits gets its default, and the value\n" +
 			"none lifts one. An omission that would loosen the previous version is refused.\n\n" +
-			"With --merchant ID, only that merchant gets these limits. To change a policy that several merchants\n" +
-			"share, pass --merchant -.",
+			"With --merchant ID, that merchant is put under the policy, which must be for no other. To change a\n" +
+			"policy that several merchants share, pass --merchant -.",
 	}
 	d := a.Action(cmd, domain.RolePlatform)
 	d.Begins = true

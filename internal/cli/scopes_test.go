@@ -146,6 +146,9 @@ func TestCommandsOfShopsReachWhomTheyName(t *testing.T) {
 			"all":      {both, []string{"--merchant", "-"}, problem.ExitOK, both},
 			"one shop": {both[:1], nil, problem.ExitOK, both[:1]},
 		} {
+			if name == "named" && strings.HasPrefix(path, "policy ") { // both shops have that policy
+				try.exit, try.reached = problem.ExitUsage, nil
+			}
 			t.Run(path+"/"+name, func(t *testing.T) {
 				t.Parallel()
 				home := filepath.Join(t.TempDir(), "home")

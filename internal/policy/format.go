@@ -51,7 +51,14 @@ func (k Key) write(b *bytes.Buffer, p *domain.Policy) {
 
 // written is yaml also for a key that the policy does not give.
 func (k Key) written(p *domain.Policy) string {
+	labels, isMap := k.field(p).(*map[string]string)
 	switch {
+	case isMap && k.Given(p):
+		var pairs []string
+		for _, code := range slices.Sorted(maps.Keys(*labels)) {
+			pairs = append(pairs, scalar(code)+": "+scalar((*labels)[code]))
+		}
+		return "{" + strings.Join(pairs, ", ") + "}"
 	case k.Given(p), k.Kind() == Flag:
 		return k.yaml(p)
 	case k.BuiltIn > 0:

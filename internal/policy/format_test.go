@@ -85,7 +85,7 @@ func golden(t *testing.T, name string, got []byte) {
 }
 
 func TestFormat(t *testing.T) {
-	p := Default("CNY")
+	p := Marketplace("CNY")
 	for _, k := range Keys() {
 		if k.Kind() == Codes || k.Kind() == Rules || k.Section == sectionSMS {
 			k.clear(&p)

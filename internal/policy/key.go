@@ -43,12 +43,12 @@ type Key struct {
 	Example string // in YAML, for a key that the default policy leaves out
 	More    Effect // of a greater value, or of one more entry
 
+	// Protects says that the key's default is the built-in policy's value. Any other key is off by default.
+	Protects bool
 	// AbsentIsTightest says that none is the strictest value, as of an exemption. Otherwise none does not limit.
 	AbsentIsTightest bool
 	// BuiltIn is what holds where a stored policy lacks a count; 0 if nothing does.
 	BuiltIn int
-	// Needs names the key without which this one has no default.
-	Needs string
 
 	// Rule enforces a main limit, unless that is a threshold.
 	Rule domain.Rule

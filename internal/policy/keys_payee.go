@@ -6,7 +6,7 @@ const sectionPayee = "Payee accounts"
 
 var payeeKeys = []Key{
 	{
-		Name: "payee_not_on_order", Section: sectionPayee, More: Tighter, choices: domain.PayeeModes,
+		Name: "payee_not_on_order", Section: sectionPayee, More: Tighter, Protects: true, choices: domain.PayeeModes,
 		Meaning: "How to treat a payee account that is not on the order, including orders without an account and payouts without an order: " +
 			"allow, require_approval or forbid. With require_approval an agent's request waits for the owner and then needs an SMS code, even if it is exempt. " +
 			"The owner's own request needs no approval, but needs a code if the order has a different account.",
@@ -21,7 +21,7 @@ var payeeKeys = []Key{
 		field: func(p *domain.Policy) any { return &p.PayeeSource },
 	},
 	{
-		Name: "payee_customers_max", Section: sectionPayee, Unit: customers, More: Looser,
+		Name: "payee_customers_max", Section: sectionPayee, Unit: customers, More: Looser, Protects: true,
 		Meaning: "Maximum number of a merchant's customers paid to one account within payee_customers_days. " +
 			"Payouts to the order's own account are not counted, nor are failed, expired, cancelled and rejected ones.",
 		Reason:  "a family may share an account; more customers than that suggest fraud",

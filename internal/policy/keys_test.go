@@ -72,7 +72,7 @@ func TestBuiltIn(t *testing.T) {
 		if k.BuiltIn == 0 || k.Example != "" { // the default policy leaves out a key with an example
 			continue
 		}
-		p := Default("CNY")
+		p := Marketplace("CNY")
 		p.ExpireApprovalHours, p.ExpireAuthorizedHours = domain.DefaultExpireApprovalHours, domain.DefaultExpireAuthorizedHours
 		if got := *k.field(&p).(*int); got != k.BuiltIn {
 			t.Errorf("%s: %d in the default policy, %d where it is left out", k.Name, got, k.BuiltIn)

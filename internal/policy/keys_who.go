@@ -56,7 +56,7 @@ var whoKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.WalletRequired },
 	},
 	{
-		Name: "closed_wallet_stops", Section: sectionWho, More: Tighter,
+		Name: "closed_wallet_stops", Section: sectionWho, More: Tighter, Protects: true,
 		Meaning: "Payouts stop if the merchant's profile gives wallet_open as false. Unlike wallet_required, it lets a profile leave that out.",
 		field:   func(p *domain.Policy) any { return &p.ClosedWalletStops },
 	},
@@ -70,13 +70,13 @@ var whoKeys = []Key{
 
 var orderKeys = []Key{
 	{
-		Name: "customer_required", Section: sectionOrder, More: Tighter,
+		Name: "customer_required", Section: sectionOrder, More: Tighter, Protects: true,
 		Meaning: "Every request must identify the customer.",
 		Reason:  "customer limits and duplicate detection depend on it",
 		field:   func(p *domain.Policy) any { return &p.CustomerRequired },
 	},
 	{
-		Name: "order_required", Section: sectionOrder, More: Tighter,
+		Name: "order_required", Section: sectionOrder, More: Tighter, Protects: true,
 		Meaning: "Every request must refer to an order that exists in the order source.",
 		Reason:  "a payout compensates for a purchase",
 		field:   func(p *domain.Policy) any { return &p.OrderRequired },
@@ -88,7 +88,7 @@ var orderKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.TypedOrders },
 	},
 	{
-		Name: "order_states_denied", Section: sectionOrder, More: Tighter,
+		Name: "order_states_denied", Section: sectionOrder, More: Tighter, Protects: true,
 		Meaning: "Order states that block payouts: " + strings.Join(domain.OrderStates(), ", ") + ", or a status specific to the order source. " +
 			"Unrecognized statuses also block payouts: see order_states.",
 		Reason: "before payment, while it is locked, and when it is being cancelled or was refunded, the order itself settles the money",
@@ -113,7 +113,7 @@ var orderKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.ReasonsDenied },
 	},
 	{
-		Name: "order_window_days", Section: sectionOrder, Unit: days, More: Looser, Backfill: 5,
+		Name: "order_window_days", Section: sectionOrder, Unit: days, More: Looser, Protects: true, Backfill: 5,
 		Meaning: "How long an order is eligible for payouts, from its completion or, if that is unknown, its placement. A day is 24 hours.",
 		Reason:  "marketplaces have such a limit, and each chooses its length",
 		Rule:    domain.RuleOrderWindowClosed,
@@ -124,13 +124,13 @@ var orderKeys = []Key{
 
 var limitKeys = []Key{
 	{
-		Name: "amount_min", Section: sectionLimits, More: Tighter, Backfill: 1,
+		Name: "amount_min", Section: sectionLimits, More: Tighter, Protects: true, Backfill: 1,
 		Meaning: "Minimum amount per payout.",
 		Reason:  "WeChat and Alipay transfers start at 0.10",
 		field:   func(p *domain.Policy) any { return &p.AmountMin },
 	},
 	{
-		Name: "amount_max", Section: sectionLimits, More: Looser, Backfill: 2,
+		Name: "amount_max", Section: sectionLimits, More: Looser, Protects: true, Backfill: 2,
 		Meaning: "Maximum amount per payout.",
 		Reason:  "QQ wallet pays 0.10 to 200.00 at a time",
 		Rule:    domain.RuleAmountAboveMax,
@@ -138,7 +138,7 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.AmountMax },
 	},
 	{
-		Name: "order_count_max", Section: sectionLimits, Unit: payouts, More: Looser, Backfill: 3,
+		Name: "order_count_max", Section: sectionLimits, Unit: payouts, More: Looser, Protects: true, Backfill: 3,
 		Meaning: "Maximum number of payouts per order. Failed, expired, cancelled and rejected payouts do not count.",
 		Reason:  "Pinduoduo allows 3",
 		Rule:    domain.RuleOrderCountExceeded,
@@ -146,7 +146,7 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.OrderCountMax },
 	},
 	{
-		Name: "order_percent_max", Section: sectionLimits, More: Looser, Backfill: 4,
+		Name: "order_percent_max", Section: sectionLimits, More: Looser, Protects: true, Backfill: 4,
 		Meaning: "Maximum total of an order's payouts, as a percentage of what the customer paid, less refunds.",
 		Reason:  "refunds ignore payouts, so payouts must account for refunds to keep their sum within what was paid",
 		Rule:    domain.RuleOrderAmountExceeded,
@@ -154,27 +154,27 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.OrderPercentMax },
 	},
 	{
-		Name: "allowance_reason", Section: sectionLimits, Needs: "allowance_amount",
+		Name: "allowance_reason", Section: sectionLimits,
 		Meaning: "The reason whose payouts count against allowance_amount instead of order_percent_max and approval_percent. It can also be paid on a refunded order. " +
 			"All other limits apply, and reasons_allowed must list it.",
 		Reason: "return postage is usually repaid after the order was refunded",
 		field:  func(p *domain.Policy) any { return &p.AllowanceReason },
 	},
 	{
-		Name: "allowance_amount", Section: sectionLimits, More: Looser, AbsentIsTightest: true, Needs: "allowance_reason",
+		Name: "allowance_amount", Section: sectionLimits, More: Looser, AbsentIsTightest: true,
 		Meaning: "Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval cannot override it.",
 		Reason:  "it covers a domestic parcel of a few kilograms",
 		field:   func(p *domain.Policy) any { return &p.AllowanceAmount },
 	},
 	{
-		Name: "approval_percent", Section: sectionLimits, More: Looser,
+		Name: "approval_percent", Section: sectionLimits, More: Looser, Protects: true,
 		Meaning: "A request requires a second person's approval if the order's payouts would exceed this percentage of what the customer paid, less refunds.",
 		Reason:  "a large part of an order's price is worth a second look",
 		Console: Place{Line: 5, Threshold: true},
 		field:   func(p *domain.Policy) any { return &p.ApprovalPercent },
 	},
 	{
-		Name: "approval_floor", Section: sectionLimits, More: Looser, AbsentIsTightest: true, Needs: "approval_percent",
+		Name: "approval_floor", Section: sectionLimits, More: Looser, AbsentIsTightest: true,
 		Meaning: "approval_percent does not apply while an order's payouts total no more than this amount.",
 		Reason:  "on cheap orders a small sum is a large share",
 		Console: Place{Line: 6, Threshold: true},
@@ -192,7 +192,7 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.CodeBeforeApproval },
 	},
 	{
-		Name: "supervisor_approval_max", Section: sectionLimits, More: Looser,
+		Name: "supervisor_approval_max", Section: sectionLimits, More: Looser, Protects: true,
 		Meaning: "A supervisor can approve a payout while its order's payouts add up to at most this. Above it, the owner decides. " +
 			"Unless it is none, a supervisor whose quota is disabled cannot approve either.",
 		Reason: "a supervisor is an agent, and could otherwise approve any amount unseen",
@@ -209,19 +209,19 @@ var limitKeys = []Key{
 		field: func(p *domain.Policy) any { return &p.OwnerSelfApproval },
 	},
 	{
-		Name: "duplicate_minutes", Section: sectionLimits, Unit: minutes, More: Tighter, Backfill: 12,
+		Name: "duplicate_minutes", Section: sectionLimits, Unit: minutes, More: Tighter, Protects: true, Backfill: 12,
 		Meaning: "Two requests look like duplicates if they have the same order and reason, however far apart. So do two for the same customer and amount within this many minutes. To pay both, name the first with --earlier (earlier_payout_no in the API). A later request with another reason passes.",
 		Reason:  "paying a customer twice is a common error",
 		field:   func(p *domain.Policy) any { return &p.DuplicateMinutes },
 	},
 	{
-		Name: "name_unsettled", Section: sectionLimits, More: Tighter,
+		Name: "name_unsettled", Section: sectionLimits, More: Tighter, Protects: true,
 		Meaning: "A request must name each payout of its order that is under way, in doubt or closed, in replaces or in additional_to.",
 		Reason:  "a second request for a slow transfer would pay the customer twice",
 		field:   func(p *domain.Policy) any { return &p.NameUnsettled },
 	},
 	{
-		Name: "merchant_daily_amount", Section: sectionLimits, More: Looser, Backfill: 8,
+		Name: "merchant_daily_amount", Section: sectionLimits, More: Looser, Protects: true, Backfill: 8,
 		Meaning: "Maximum total of a merchant's payouts per day in its time zone.",
 		Reason:  "QQ wallet pays 50,000 a day",
 		Rule:    domain.RuleMerchantLimitExceeded,
@@ -229,7 +229,7 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.MerchantDailyAmount },
 	},
 	{
-		Name: "customer_daily_amount", Section: sectionLimits, More: Looser, Backfill: 9,
+		Name: "customer_daily_amount", Section: sectionLimits, More: Looser, Protects: true, Backfill: 9,
 		Meaning: "Maximum total of a merchant's payouts to one customer per day in the merchant's time zone.",
 		Reason:  "QQ wallet pays 2,000 a day to one person",
 		Rule:    domain.RuleCustomerLimitExceeded,
@@ -237,7 +237,7 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.CustomerDailyAmount },
 	},
 	{
-		Name: "customer_count_max", Section: sectionLimits, Unit: payouts, More: Looser, Backfill: 10,
+		Name: "customer_count_max", Section: sectionLimits, Unit: payouts, More: Looser, Protects: true, Backfill: 10,
 		Meaning: "Maximum number of a merchant's payouts to one customer within customer_count_days.",
 		Reason:  "more frequent payouts to one customer deserve a review",
 		Rule:    domain.RuleCustomerLimitExceeded,
@@ -245,7 +245,7 @@ var limitKeys = []Key{
 		field:   func(p *domain.Policy) any { return &p.CustomerCountMax },
 	},
 	{
-		Name: "customer_count_days", Section: sectionLimits, Unit: days, More: Tighter, Needs: "customer_count_max", Backfill: 11,
+		Name: "customer_count_days", Section: sectionLimits, Unit: days, More: Tighter, Protects: true, Backfill: 11,
 		Meaning: "Rolling period for customer_count_max. A day is 24 hours.",
 		Reason:  "about a month",
 		field:   func(p *domain.Policy) any { return &p.CustomerCountDays },

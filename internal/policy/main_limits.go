@@ -1,6 +1,7 @@
 package policy
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/amends-ledger/amends/domain"
@@ -34,6 +35,6 @@ func (k Key) Days(p *domain.Policy) int {
 	if k.Console.period == "" {
 		return 0
 	}
-	filled := WithDefault(*p, p.Currency(), k.Console.period)
-	return *KeyNamed(k.Console.period).field(&filled).(*int)
+	period, filled := KeyNamed(k.Console.period), WithDefault(*p, p.Currency(), k.Console.period)
+	return cmp.Or(*period.field(&filled).(*int), period.BuiltIn)
 }

@@ -11,37 +11,36 @@ import (
 	"github.com/amends-ledger/amends/domain"
 )
 
-func TestOmittedKeysGetTheirDefaults(t *testing.T) {
+// A key of the built-in policy is a protection, unless it is listed here with a reason.
+func TestOmittedKeysGetOnlyProtections(t *testing.T) {
 	t.Parallel()
 	want := domain.DefaultPolicy("CNY")
 	// These would lock out honest shops.
 	want.EligibleModes, want.EligibleTypes, want.IneligibleModes, want.IneligibleTypes = nil, nil, nil, nil
-	want.SelfAfterSales, want.WalletRequired = false, false
+	want.SelfAfterSales, want.WalletRequired, want.AgreementVersion, want.ReasonsAllowed = false, false, "", nil
+	// These would loosen a policy.
+	want.SMSExemptMax, want.AllowanceReason, want.AllowanceAmount = nil, "", nil
+	want.ApprovalRules = []domain.Rule{domain.RuleAmountAboveMax, domain.RuleCustomerLimitExceeded}
+	// These are words, or have a value when absent.
+	want.Label, want.ReasonLabels = "", nil
+	for _, k := range Keys() {
+		if k.BuiltIn > 0 {
+			k.clear(&want)
+		}
+	}
 	if diff := cmp.Diff(want, filled(t, "")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	for _, k := range Keys() {
-		if changes := Diff("en", want, filled(t, k.Name+": "+defaultLine(k))); changes != nil {
-			t.Errorf("writing the default of %s changes %v", k.Name, changes)
-		}
-	}
 }
 
-func defaultLine(k Key) string {
-	if value := k.DefaultValue("CNY"); k.Kind() != Labels || value == None {
-		return value
-	}
-	return "{" + k.DefaultValue("CNY") + "}"
-}
-
-func TestAFileChangesOnlyWhatItNames(t *testing.T) {
+func TestTheDefaultValueIsWhatAnOmissionGives(t *testing.T) {
 	t.Parallel()
-	var changed []string
-	for _, c := range Diff("en", Default("CNY"), filled(t, "amount_max: \"50.00\"\norder_window_days: none\n")) {
-		changed = append(changed, c.Key)
-	}
-	if got := strings.Join(changed, " "); got != "order_window_days amount_max" {
-		t.Errorf("the manual's example changes %s", got)
+	p := filled(t, "")
+	for _, k := range Keys() {
+		comesWithALimit := k.Name == "approval_rules" || k.Name == "approval_floor"
+		if got, want := k.written(&p), k.DefaultValue("CNY"); got != want && !comesWithALimit {
+			t.Errorf("an omitted %s is %s, and its default %s", k.Name, got, want)
+		}
 	}
 }
 
@@ -65,22 +64,28 @@ func TestNoneLiftsAKey(t *testing.T) {
 	}
 }
 
-func TestADefaultIsLiftedWithWhatItNeeds(t *testing.T) {
+func TestOnlyAFilledLimitBringsItsApproval(t *testing.T) {
 	t.Parallel()
-	for lines, want := range map[string]string{
-		"approval_percent: none":   "approval_percent approval_floor",
-		`approval_percent: "50"`:   "approval_percent",
-		"customer_count_max: none": "customer_count_max customer_count_days",
-		"allowance_amount: none":   "allowance_reason allowance_amount",
-		"allowance_reason: none":   "allowance_reason allowance_amount",
-		"allowance_reason: other":  "allowance_reason",
+	const amount, customer = domain.RuleAmountAboveMax, domain.RuleCustomerLimitExceeded
+	for lines, want := range map[string][]domain.Rule{
+		`amount_max: "25.00"`:              {customer},
+		`customer_daily_amount: "25.00"`:   {amount},
+		"customer_count_max: none":         {amount, customer},
+		"approval_rules: none":             nil,
+		"approval_rules: [QUOTA_EXCEEDED]": {domain.RuleQuotaExceeded, amount, customer},
+		"approval_rules: [AMOUNT_ABOVE_MAX]\ncustomer_count_max: none\ncustomer_daily_amount: none": {amount},
 	} {
-		var changed []string
-		for _, c := range Diff("en", Default("CNY"), filled(t, lines)) {
-			changed = append(changed, c.Key)
+		if diff := cmp.Diff(want, filled(t, lines).ApprovalRules); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", lines, diff)
 		}
-		if got := strings.Join(changed, " "); got != want {
-			t.Errorf("%q changes %q, want %q", lines, got, want)
+	}
+	for lines, want := range map[string]string{"": "20.00", `approval_floor: "5.00"`: "5.00", `approval_percent: "50"`: "", "approval_floor: none": ""} {
+		got := ""
+		if floor := filled(t, lines).ApprovalFloor; floor != nil {
+			got = floor.Amount()
+		}
+		if got != want {
+			t.Errorf("%q has the floor %q, want %q", lines, got, want)
 		}
 	}
 }
@@ -93,22 +98,19 @@ func TestOmissions(t *testing.T) {
 		{"order_count_max: 1", "order_count_max: none", ""},
 		{"order_count_max: 5", "", ""},
 		{"order_count_max: none", "", ""},
-		{`amount_max: "200.00"`, "", ""},
-		{"approval_rules: none\nallowance_amount: none\nsms_exempt_max: none", "", "allowance_amount approval_rules sms_exempt_max"},
-		{"approval_floor: none", "", "approval_floor"},
-		{"reasons_allowed: none", "", "reasons_allowed"},
-		{"reasons_allowed: none", "reasons_allowed: none", ""},
-		{`agreement_version: "1"`, "", ""},
+		{`amount_max: "200.00"`, "", "approval_rules"},
+		{`amount_max: "50.00"`, `amount_max: "50.00"`, ""},
 		{"amount_max: none\napproval_percent: none", "", ""},
 		{"order_states_denied: [shipped]", "", "order_states_denied"},
 		{"ineligible_entity_types: [individual]", "", "ineligible_entity_types"},
+		{"typed_orders: true", "", ""},
+		{"typed_orders: true\norder_count_max: 1", "", "typed_orders order_count_max"},
 		{"eligible_modes: [POP]", "", "eligible_modes"},
 		{"eligible_modes: [POP]\neligible_entity_types: [company]", "eligible_modes: [POP]", ""},
 		{"reasons_allowed: [shipping]", "", "reasons_allowed"},
 		{`platform_approval_above: "5.00"`, "", "platform_approval_above"},
 		{"sms_tries: 3", "", "sms_tries"},
-		{`sms_exempt_max: "5.00"`, "", "sms_exempt_max"},
-		{`sms_exempt_max: "50.00"`, "", ""},
+		{`sms_exempt_max: "5.00"`, "", ""},
 		{"label: goodwill", "", ""},
 	} {
 		var refused []string
@@ -118,6 +120,24 @@ func TestOmissions(t *testing.T) {
 		if got := strings.Join(refused, " "); got != c.refused {
 			t.Errorf("from %q to %q: refuses %q, want %q", c.previous, c.next, got, c.refused)
 		}
+	}
+}
+
+func TestFollowingARefusalKeepsThePreviousVersion(t *testing.T) {
+	t.Parallel()
+	previous := Marketplace("CNY")
+	previous.OwnerSelfApproval, previous.TypedOrders, previous.ClaimLinksToStaff = domain.SelfApprovalSole, true, true
+	previous.PayeeSource, previous.SMSCoverMax = domain.PayeeSourceOrder, previous.AmountMax
+	lines := ""
+	for range len(Keys()) {
+		for _, m := range Omissions("p.yaml", []byte(head+lines), previous) {
+			_, advice, _ := strings.Cut(m.What, "write ")
+			line, _, _ := strings.Cut(advice, " to keep it")
+			lines += line + "\n"
+		}
+	}
+	if changes := Diff("en", previous, filled(t, lines)); changes != nil {
+		t.Errorf("the corrected document changes %v", changes)
 	}
 }
 
@@ -171,15 +191,6 @@ func TestWithDefaultKeepsAGivenValue(t *testing.T) {
 	for given, want := range map[int]int{0: Default("CNY").DuplicateMinutes, 5: 5} {
 		if got := WithDefault(domain.Policy{DuplicateMinutes: given}, "CNY", "duplicate_minutes").DuplicateMinutes; got != want {
 			t.Errorf("%d minutes became %d, want %d", given, got, want)
-		}
-	}
-}
-
-func TestOnlyYuanGetsChineseLabels(t *testing.T) {
-	t.Parallel()
-	for c, want := range map[domain.Currency]bool{"CNY": true, "USD": false} {
-		if p := Default(c); (p.Label != "") != want || (p.ReasonLabels != nil) != want {
-			t.Errorf("%s has the labels %q and %v", c, p.Label, p.ReasonLabels)
 		}
 	}
 }

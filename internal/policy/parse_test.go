@@ -41,6 +41,7 @@ reason_labels: {quality: 商品質量}
 	for _, k := range Keys() {
 		want = WithDefault(want, "JPY", k.Name)
 	}
+	want.ApprovalFloor, want.ApprovalRules = domain.DefaultPolicy("JPY").ApprovalFloor, append(want.ApprovalRules, domain.RuleCustomerLimitExceeded)
 	if name != "spring sale" || len(mistakes) > 0 {
 		t.Errorf("name %q, mistakes %v", name, mistakes)
 	}

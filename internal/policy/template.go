@@ -16,7 +16,7 @@ const TemplateName = "standard"
 // templateWidth is how many characters a line of comment has at most.
 const templateWidth = 100
 
-// Marketplace is Default with a marketplace's rules on who is eligible, and the current agreement.
+// Marketplace is the built-in policy with a marketplace's rules on who is eligible.
 func Marketplace(c domain.Currency) domain.Policy {
 	p := domain.DefaultPolicy(c)
 	p.AgreementVersion = domain.DefaultAgreement

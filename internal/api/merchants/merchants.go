@@ -1,6 +1,7 @@
 package merchants
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/api/query"
 	"github.com/amends-ledger/amends/internal/api/route"
+	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/privacy/vault"
 	"github.com/amends-ledger/amends/projections/wallet"
 )
@@ -106,7 +108,7 @@ type merchantPut struct {
 type merchantProfilePut struct {
 	types.MerchantProfile
 	WalletOpen *bool  `json:"wallet_open,omitempty" doc:"Whether the merchant's enterprise wallet is open. The built-in policy stops payouts only if it is given as false, or is left out after it has been given"`
-	Policy     string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. A new merchant gets standard, or else the built-in policy of its currency. Required if the platform has published policies, and no standard in that currency" maxLength:"64" example:"standard"`
+	Policy     string `json:"policy,omitempty" doc:"Name of the policy that applies to the merchant. A new merchant gets standard if that is published, or else the built-in policy of its currency, such as builtin-CNY. Required if the platform has published policies, and no standard in that currency" maxLength:"64" example:"standard"`
 }
 
 // setProfile issues a command that sets the profile p, and publishes the policy that comes with it.
@@ -153,6 +155,9 @@ func (s *Handlers) putMerchant(ctx context.Context, c *route.Call, in *struct {
 	var was domain.Profile
 	if err := s.Ledger.View(ctx, c.Merchant, func(m *domain.Merchant) { was = m.Profile }); err != nil {
 		return nil, err
+	}
+	if was.Policy == "" && in.Body.PayeeSource != "" { // the shop's own policy is no built-in one
+		p.Policy = cmp.Or(p.Policy, policy.TemplateName)
 	}
 	var err error
 	if p.Policy, err = s.choosePolicy(ctx, "body.profile.policy", p.Policy, p.Currency, was); err != nil {

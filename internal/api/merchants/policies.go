@@ -28,7 +28,7 @@ func (s *Handlers) ruleRoutes() {
 		Policy   string `path:"policy" maxLength:"64" example:"standard"`
 		Type     string `header:"Content-Type" hidden:"true"`
 		DryRun   bool   `query:"dry_run" doc:"Return loosened and notes without publishing"`
-		Merchant string `query:"merchant" maxLength:"128" doc:"Change the limits of this merchant only, and put it under the policy. If other merchants have the policy or would get it, it is published as NAME-MERCHANT"`
+		Merchant string `query:"merchant" maxLength:"128" doc:"Change the limits of this merchant only, and put it under the policy. Refused if the policy is also for other merchants"`
 		RawBody  []byte
 	},
 	) (*route.Written[types.Changed], error) {

@@ -35,11 +35,11 @@ func (s *Handlers) publish(ctx context.Context, c *route.Call, in publication) (
 	if named != in.name {
 		return nil, route.BadRequest("body.name", "the file names the policy "+named+", but the path names "+in.name)
 	}
-	name, replaces, err := s.targetOf(ctx, in, &p)
+	replaces, err := s.checkReach(ctx, in, p.Currency())
 	if err != nil {
 		return nil, err
 	}
-	key, dry, command := in.key, in.dry, domain.PublishPolicy{Name: name, Policy: p}
+	key, dry, command := in.key, in.dry, domain.PublishPolicy{Name: in.name, Policy: p}
 	previous, hasPrevious := s.Ledger.Policy(replaces)
 	if hasPrevious { // a retry gets its stored response, whatever was published since
 		omissions := route.PolicyProblem("body", policy.Omissions(route.PolicyFile, in.document, previous.Policy))
@@ -53,9 +53,9 @@ func (s *Handlers) publish(ctx context.Context, c *route.Call, in publication) (
 		}
 	}
 	out, err := s.changeOrTry(ctx, c, key, command, dry)
-	moves := name != replaces
+	moves := in.name != replaces
 	if err == nil && moves && !dry {
-		err = s.assign(ctx, c, in, name)
+		err = s.assign(ctx, c, in)
 	}
 	if err != nil {
 		return nil, err
@@ -69,7 +69,7 @@ func (s *Handlers) publish(ctx context.Context, c *route.Call, in publication) (
 			out.Body.Loosened = append(out.Body.Loosened, change.In(string(c.Lang)))
 		}
 	}
-	notes := s.policyNotes(ctx, texts.In(string(c.Lang)), in.merchant, name, &p)
+	notes := s.policyNotes(ctx, texts.In(string(c.Lang)), in.merchant, in.name, &p)
 	out.Body.Notes = notes[:min(len(notes), maxNotes)]
 	return out, err
 }

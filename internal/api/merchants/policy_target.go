@@ -13,69 +13,65 @@ import (
 	"github.com/amends-ledger/amends/projections/wallet"
 )
 
-// targetOf returns the name under which a publication reaches the merchants that it is meant for and no others, and
+// checkReach refuses a publication that would miss the merchants that it is meant for, or reach others. It returns
 // the policy that those have now.
-func (s *Handlers) targetOf(ctx context.Context, in publication, p *domain.Policy) (name, replaces string, _ error) {
-	isFirstEdit := defaults.IsBuiltin(in.name) && !s.isEdited(in.name)
-	if in.merchant == "" && !isFirstEdit {
-		return in.name, in.name, nil
+func (s *Handlers) checkReach(ctx context.Context, in publication, c domain.Currency) (replaces string, _ error) {
+	if in.merchant == "" {
+		return in.name, s.checkStandardReaches(ctx, in.name, c)
+	}
+	var profile domain.Profile
+	if err := s.Ledger.View(ctx, in.merchant, func(m *domain.Merchant) { profile = m.Profile }); err != nil {
+		return "", err
+	}
+	if profile.Policy == "" {
+		return "", route.NoMerchant()
+	}
+	if c != "" && c != profile.Currency {
+		return "", route.BadRequest("body.currency", "is "+string(c)+", but merchant "+in.merchant+" pays in "+string(profile.Currency))
 	}
 	all, err := s.policyUsers(ctx)
 	if err != nil {
-		return "", "", err
+		return "", err
 	}
-	if in.merchant == "" {
-		return in.name, in.name, s.checkBuiltinReaches(in.name, all)
+	hasSeveral, isForNewMerchants := len(all) > 1, in.name == policy.TemplateName || defaults.IsBuiltin(in.name)
+	reachesLater := hasSeveral && isForNewMerchants
+	if reachesLater || slices.ContainsFunc(all, func(u policyuse.User) bool { return u.Policy == in.name && u.Merchant != in.merchant }) {
+		return "", route.BadRequest("body.name", "the policy "+in.name+" is also for other merchants; to change only "+in.merchant+
+			", publish the limits under a name of their own; to change all, name no merchant (--merchant -)")
 	}
-	i := slices.IndexFunc(all, func(u policyuse.User) bool { return u.Merchant == in.merchant })
-	if i < 0 {
-		return "", "", route.NoMerchant()
-	}
-	if c := string(p.Currency()); c != "" && c != all[i].Currency {
-		return "", "", route.BadRequest("body.currency", "is "+c+", but merchant "+in.merchant+" pays in "+all[i].Currency)
-	}
-	reachesOthers := func(name string) bool {
-		return slices.ContainsFunc(all, func(u policyuse.User) bool { return u.Policy == name && u.Merchant != in.merchant })
-	}
-	name = in.name
-	isForNewMerchants := name == policy.TemplateName || defaults.IsBuiltin(name)
-	if reachesOthers(name) || isForNewMerchants {
-		name += "-" + in.merchant
-	}
-	if reachesOthers(name) {
-		return "", "", route.BadRequest("body.name", "is shared with other merchants, and so is "+name+"; give the policy a name of its own")
-	}
-	return name, all[i].Policy, nil
+	return profile.Policy, nil
 }
 
-// policyUsers needs no view on a ledger without merchants.
 func (s *Handlers) policyUsers(ctx context.Context) ([]policyuse.User, error) {
-	if first, err := s.firstCurrency(ctx); err != nil || first == "" {
-		return nil, err
-	}
 	if err := s.Wait(ctx, query.Fresh{}, wallet.Name); err != nil {
 		return nil, err
 	}
 	return policyuse.All(ctx, s.Views)
 }
 
-// checkBuiltinReaches refuses limits that are meant for the merchants without a policy of their own, and would miss them.
-func (s *Handlers) checkBuiltinReaches(name string, all []policyuse.User) error {
-	wouldMiss := func(u policyuse.User) bool {
-		return u.Policy == policy.TemplateName && defaults.BuiltinName(domain.Currency(u.Currency)) == name
+// checkStandardReaches refuses a first standard that no merchant has, while merchants pay under limits that nobody chose.
+func (s *Handlers) checkStandardReaches(ctx context.Context, name string, c domain.Currency) error {
+	builtin := defaults.BuiltinName(c)
+	if name != policy.TemplateName || s.isPublished(name) || !s.isPublished(builtin) || s.isEdited(builtin) {
+		return nil
 	}
-	if !s.isEdited(policy.TemplateName) && slices.ContainsFunc(all, wouldMiss) {
-		return route.BadRequest("body.name", "merchants that were registered without a policy have standard, which "+name+" would miss; publish the limits as standard first")
+	all, err := s.policyUsers(ctx)
+	isUsed := func(name string) bool {
+		return slices.ContainsFunc(all, func(u policyuse.User) bool { return u.Policy == name })
 	}
-	return nil
+	if err != nil || isUsed(name) || !isUsed(builtin) {
+		return err
+	}
+	return route.BadRequest("body.name", "standard would reach no merchant, because those registered without a policy have "+builtin+
+		"; publish the limits as "+builtin+", or under a new name that you then assign")
 }
 
 // assign puts a publication's merchant under the policy.
-func (s *Handlers) assign(ctx context.Context, c *route.Call, in publication, name string) error {
+func (s *Handlers) assign(ctx context.Context, c *route.Call, in publication) error {
 	var profile domain.Profile
 	if err := s.Ledger.View(ctx, in.merchant, func(m *domain.Merchant) { profile = m.Profile }); err != nil {
 		return err
 	}
-	profile.Policy = name
+	profile.Policy = in.name
 	return s.follow(ctx, c, in.merchant, in.key, "assign", domain.UpdateMerchantProfile{Profile: profile})
 }

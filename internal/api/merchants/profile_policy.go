@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/amends-ledger/amends/domain"
-	"github.com/amends-ledger/amends/eventstore"
 	"github.com/amends-ledger/amends/internal/api/route"
 	"github.com/amends-ledger/amends/internal/policy"
 	"github.com/amends-ledger/amends/internal/policy/defaults"
@@ -43,35 +42,18 @@ func (s *Handlers) choosePolicy(ctx context.Context, place, name string, c domai
 		return name, nil
 	case slices.Contains(all, name):
 		return refuse("the policy " + name + " is not in " + string(c) + ";")
-	case name != "" && (name != standard || !isNew || len(own) > 0):
+	case name == standard && isNew && len(own) == 0: // its opening publishes it
+		return standard, nil
+	case name != "":
 		return refuse("no policy " + name + " is published; publish it first, or")
-	case name == "" && s.isEdited(builtin) && !s.isEdited(standard): // the platform keeps its limits there
+	case s.isEdited(builtin) && len(own) == 0: // the platform keeps its limits there
 		return builtin, nil
 	case slices.Contains(fitting, standard):
 		return standard, nil
 	case len(own) > 0:
 		return refuse("the merchant needs a policy, because the platform has published its own;")
-	case s.isPublished(standard):
-		return builtin, nil
 	}
-	if first, err := s.firstCurrency(ctx); err != nil || first == "" || first == c {
-		return standard, err
-	}
-	return refuse("the merchant needs a policy, because standard will be in the currency of the first merchant;")
-}
-
-// firstCurrency is that of the ledger's first merchant, or "" if it has none. It reads the log, because a new
-// ledger's views may not be built yet.
-func (s *Handlers) firstCurrency(ctx context.Context) (domain.Currency, error) {
-	for rec, err := range s.Store.ReadAll(ctx, 0, eventstore.Filter{Types: []string{domain.TypeName(domain.MerchantRegistered{})}}, 1) {
-		if err != nil {
-			return "", err
-		}
-		event, err := domain.Decode(rec.Type, rec.Version, rec.Data)
-		registered, _ := event.(domain.MerchantRegistered)
-		return registered.Profile.Currency, err
-	}
-	return "", nil
+	return builtin, nil
 }
 
 func (s *Handlers) isPublished(name string) bool {

@@ -12,7 +12,7 @@ import (
 
 const builtinPrefix = "builtin-"
 
-// BuiltinName names the default policy of a currency that the policy standard is not in.
+// BuiltinName names the built-in policy of a currency.
 func BuiltinName(c domain.Currency) string { return builtinPrefix + string(c) }
 
 // IsBuiltin reports whether a name is the BuiltinName of a currency.
@@ -22,10 +22,15 @@ func IsBuiltin(name string) bool {
 	return prefixed && known
 }
 
-// BuiltinPolicy is the default with the current agreement. It is published where a merchant needs a policy and has none.
+// BuiltinPolicy is published where a merchant needs a policy and has none. Who is eligible is the platform's to
+// say: a marketplace's rules would lock an ordinary shop out.
 func BuiltinPolicy(c domain.Currency) domain.Policy {
-	p := policy.Default(c)
-	p.AgreementVersion = domain.DefaultAgreement
+	p := policy.Marketplace(c)
+	p.EligibleModes, p.EligibleTypes, p.IneligibleModes, p.IneligibleTypes = nil, nil, nil, nil
+	p.SelfAfterSales, p.WalletRequired = false, false
+	if c != "CNY" { // the labels are Chinese
+		p.Label, p.ReasonLabels = "", nil
+	}
 	return p
 }
 

@@ -1,4 +1,4 @@
-// Package defaults derives what new merchants start with from policy.Default. Each variant
+// Package defaults derives what new merchants start with from BuiltinPolicy. Each variant
 // differs from it only by an answer of the user.
 package defaults
 

@@ -63,6 +63,14 @@ func TestSetAllowance(t *testing.T) {
 	}
 }
 
+func TestAllowanceOfAShortPolicyAllowsItsReason(t *testing.T) {
+	_, p, mistakes := policy.Parse("", []byte("name: strict\ncurrency: CNY\nreasons_allowed: [shipping]\n"))
+	SetAllowance(&p, &domain.Money{Minor: 20_00, Currency: "CNY"})
+	if diff := cmp.Diff([]string{"shipping", "return_shipping"}, p.ReasonsAllowed); mistakes != nil || diff != "" {
+		t.Errorf("mistakes %v, reasons (-want +got):\n%s", mistakes, diff)
+	}
+}
+
 func TestNewShopsCoverIsAnAgentsDailyQuota(t *testing.T) {
 	for _, currency := range []domain.Currency{"CNY", "JPY"} {
 		p := OwnerPolicy(currency, "order", "en")
@@ -80,20 +88,19 @@ func TestNewShopsCoverIsAnAgentsDailyQuota(t *testing.T) {
 	}
 }
 
-// The built-in policy and the console's differ from the default only by what a user has answered.
+// The console's policy differs from the built-in one only by what a user has answered.
 func TestOneSetOfDefaults(t *testing.T) {
 	runsItAlone := []string{
-		"AgreementVersion", "CodeBeforeApproval", "OwnerSelfApproval", "SMSCoverMax", "TypedOrders", "PayeeReviewMax", "PayeeSource", "ClaimLinksToStaff", "Label", "ReasonLabels",
+		"CodeBeforeApproval", "OwnerSelfApproval", "SMSCoverMax", "TypedOrders", "PayeeReviewMax", "PayeeSource", "ClaimLinksToStaff", "Label", "ReasonLabels",
 	}
 	for name, c := range map[string]struct {
 		got      domain.Policy
 		answered []string
 	}{
-		"built-in": {BuiltinPolicy("CNY"), []string{"AgreementVersion"}},
-		"labelled": {BuiltinPolicyIn("CNY", "en"), []string{"AgreementVersion", "Label", "ReasonLabels"}},
+		"labelled": {BuiltinPolicyIn("CNY", "en"), []string{"Label", "ReasonLabels"}},
 		"set-up":   {OwnerPolicy("CNY", "order", "en"), runsItAlone},
 	} {
-		if diff := cmp.Diff(policy.Default("CNY"), c.got, cmpopts.IgnoreFields(domain.Policy{}, c.answered...)); diff != "" {
+		if diff := cmp.Diff(BuiltinPolicy("CNY"), c.got, cmpopts.IgnoreFields(domain.Policy{}, c.answered...)); diff != "" {
 			t.Errorf("%s (-default +got):\n%s", name, diff)
 		}
 	}

@@ -1,10 +1,12 @@
 name: "10"
 currency: CNY
+self_after_sales_required: true
+wallet_required: true
 closed_wallet_stops: true
+agreement_version: "1.1"
 customer_required: true
 order_required: true
 order_states_denied: none
-reasons_allowed: none
 order_window_days: 90
 amount_min: "0.10"
 amount_max: "200.00"
@@ -14,7 +16,6 @@ allowance_reason: return_shipping
 allowance_amount: "30.00"
 approval_percent: "30"
 approval_floor: "20.00"
-approval_rules: none
 supervisor_approval_max: "500.00"
 duplicate_minutes: 10
 name_unsettled: true

@@ -96,6 +96,7 @@ order_states_denied: [before_payment, locked, cancelling, cancelled, refunded]
 # order_states: {S3: paid, on hold: shipped}
 
 # Allowed payout reasons. With none, any reason that is not denied is allowed.
+# Default: none.
 # Why: the reasons that marketplaces offer.
 reasons_allowed: [price_difference, shipping, return_shipping, activity, goods_payment, quality, other]
 
@@ -132,11 +133,13 @@ order_percent_max: "100"
 # The reason whose payouts count against allowance_amount instead of order_percent_max and
 # approval_percent. It can also be paid on a refunded order. All other limits apply, and
 # reasons_allowed must list it.
+# Default: none.
 # Why: return postage is usually repaid after the order was refunded.
 allowance_reason: return_shipping
 
 # Maximum total of an order's payouts for allowance_reason. Refunds do not lower it, and approval
 # cannot override it.
+# Default: none.
 # Why: it covers a domestic parcel of a few kilograms.
 allowance_amount: "30.00"
 
@@ -146,11 +149,13 @@ allowance_amount: "30.00"
 approval_percent: "30"
 
 # approval_percent does not apply while an order's payouts total no more than this amount.
+# Default: none.
 # Why: on cheap orders a small sum is a large share.
 approval_floor: "20.00"
 
 # Limits that send a request for approval instead of refusing it. Approval cannot override
 # permissions, the wallet balance or arrears.
+# Default: none.
 # Why: exceptions to these amount limits can be justified; other rules always refuse.
 approval_rules: [AMOUNT_ABOVE_MAX, QUOTA_EXCEEDED, CUSTOMER_LIMIT_EXCEEDED]
 
@@ -258,6 +263,7 @@ payee_customers_days: 30
 # ---- SMS exemption (小額免密) ----
 
 # Largest amount that an owner can exempt from SMS verification. With none, no exemption is allowed.
+# Default: none.
 # Why: this covers most small payouts; nothing is exempt until the owner enables it.
 sms_exempt_max: "20.00"
 
@@ -338,14 +344,16 @@ expire_sms_minutes: 30
 
 # How long after its request an unapproved payout expires.
 # A number of hours, 1 to 8784.
-# Why: funds must not stay reserved indefinitely; 96 hours reach from Friday morning to Monday
-# evening.
+# Default: 24.
+# Why: funds must not stay reserved indefinitely; the built-in policy's 96 hours reach from Friday
+# morning to Monday evening.
 expire_approval_hours: 96
 
 # How long an authorized payout can be held back, by arrears or a suspended service, before it
 # expires.
 # A number of hours, 1 to 8784.
-# Why: funds must not stay reserved indefinitely; 96 hours span a weekend.
+# Default: 72.
+# Why: funds must not stay reserved indefinitely; the built-in policy's 96 hours span a weekend.
 expire_authorized_hours: 96
 
 # How long after payment the money can come back. The bank's date counts, if it is known. A day is
@@ -357,11 +365,13 @@ return_days: 180
 # ---- Labels ----
 
 # Display name for payouts. Each payout keeps the label that applied when it was requested.
+# Default: none.
 # Why: the marketplace's current name for the service, formerly 商家直賠 (direct compensation).
 label: 小額打款
 
 # Display names for reasons, by code. Each payout keeps the label that applied when it was
 # requested.
+# Default: none.
 reason_labels:
   activity: 活動補償
   goods_payment: 貨款

@@ -27,7 +27,6 @@ var sameActions = map[string]func(*defaultsShop){
 	"erasing an unpaid customer takes a word":     erasingTheUnpaid,
 	"a shop opens with a cover":                   func(s *defaultsShop) { openingAShop(s, true, 1) },
 	"a shop opens without a cover":                func(s *defaultsShop) { openingAShop(s, false, 2) },
-	"an omitted policy is standard":               omittedPolicy,
 	"limits for one shop reach no other":          limitsForOneShop,
 	"a new agent pays within the suggested quota": newAgent,
 }
@@ -186,15 +185,18 @@ func openingAShop(s *defaultsShop, cover bool, wantCodes int) {
 }
 
 func policyWithMaximum(name, amount string) string {
-	return "name: " + name + "\ncurrency: CNY\namount_max: \"" + amount + "\"\n"
+	return "name: " + name + "\ncurrency: CNY\nreasons_allowed: [shipping]\namount_max: \"" + amount + "\"\n"
 }
 
 func omittedPolicy(s *defaultsShop) {
 	s.beginLiveEmpty()
-	s.record(func() error { return s.way.register("shop", "") })
+	s.must(s.way.register("shop", ""))
 	s.ok(s.merchant.OpenService(s.t.Context(), "1.1", byOwner))
 	s.equip(s.merchant)
-	s.record(func() error { return s.way.publish("standard", policyWithMaximum("standard", "20.00")) })
+	if err := s.way.publish("standard", policyWithMaximum("standard", "20.00")); err != nil {
+		s.wantCause(err, "builtin-CNY")
+		s.must(s.way.publish("builtin-CNY", policyWithMaximum("builtin-CNY", "20.00")))
+	}
 	for payments, amount := range []string{"45.00", "15.00"} {
 		s.putOrder(amount, "completed", "800.00")
 		_ = inGo{s}.request("shop", amount, amount, "shipping") // it may be refused, or wait for an approval

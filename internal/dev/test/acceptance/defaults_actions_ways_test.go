@@ -76,8 +76,7 @@ func (c inConsole) openShop(cover bool) error {
 }
 
 func (c inConsole) raiseMaximumOfShop(amount string) error {
-	const own = "standard-shop"
-	return cmp.Or(c.publish(own, policyWithMaximum(own, amount)), c.choosePolicy(own))
+	return cmp.Or(c.publish("own", policyWithMaximum("own", amount)), c.choosePolicy("own"))
 }
 
 // shopsReachedByEdits returns what the console asks before it changes a policy, by its form and by its text.
@@ -119,7 +118,7 @@ func (c onCommandLine) openShop(cover bool) error {
 }
 
 func (c onCommandLine) raiseMaximumOfShop(amount string) error {
-	return c.do("policy", "publish", c.write("policy.yaml", []byte(policyWithMaximum("standard", amount))), "--merchant", "shop")
+	return c.do("policy", "publish", c.write("policy.yaml", []byte(policyWithMaximum("own", amount))), "--merchant", "shop")
 }
 
 func (c onCommandLine) addPayingAgent() error {
@@ -164,7 +163,7 @@ func (c overHTTP) openShop(cover bool) error {
 }
 
 func (c overHTTP) raiseMaximumOfShop(amount string) error {
-	return errorOf(refusalOf(c.send("PUT /v1/policies/standard?merchant=shop", policyWithMaximum("standard", amount),
+	return errorOf(refusalOf(c.send("PUT /v1/policies/own?merchant=shop", policyWithMaximum("own", amount),
 		"Authorization", "Bearer "+c.token, "Idempotency-Key", rand.Text(), "Content-Type", "application/yaml")))
 }
 
@@ -210,7 +209,7 @@ func (c inGo) openShop(cover bool) error {
 }
 
 func (c inGo) raiseMaximumOfShop(amount string) error {
-	return errorOf(c.platform.PublishPolicy(c.t.Context(), "standard", types.Policy(policyWithMaximum("standard", amount)), client.ForMerchant("shop")))
+	return errorOf(c.platform.PublishPolicy(c.t.Context(), "own", types.Policy(policyWithMaximum("own", amount)), client.ForMerchant("shop")))
 }
 
 func (c inGo) addPayingAgent() error {

@@ -33,6 +33,7 @@ var safeDefaults = map[string]func(*defaultsShop){
 	"a test top-up funds no real payout":         testTopUpGoesLive,
 	"a backfilled sandbox cannot go live":        backfillGoesLive,
 	"a sandbox without test money goes live":     emptySandboxGoesLive,
+	"standard misses no shop in silence":         omittedPolicy,
 	"a short policy keeps the other limits":      shortPolicy,
 	"orders belong to one shop":                  ordersOfOneShop,
 	"a payout under way is not requested again":  payoutUnderWay,

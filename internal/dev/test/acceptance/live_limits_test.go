@@ -104,7 +104,7 @@ func (s *liveShop) setUpInConsole() (boss *tab) {
 }
 
 func (s *liveShop) register() {
-	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY"}
+	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
 	s.ok(s.merchant.Put(s.t.Context(), types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "owner", Phone: "13800138000"}}))
 	s.ok(s.merchant.OpenService(s.t.Context(), "1.1", byOwner))
 }

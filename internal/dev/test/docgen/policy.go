@@ -21,11 +21,12 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 		"A policy is a set of limits: the rules are code, and the limits are data. The platform publishes a policy under a name, with versions "+
 			"numbered from 1. Before the first decision that uses a new version, the whole policy is copied into the merchant's stream "+
 			"([PolicyAdopted](events.md#policyadopted)), so that the stream is self-contained.",
-		"A policy is a YAML document. A key that it omits gets the default below, and the value `none` lifts a key. A default that depends on a lifted key is lifted with it, "+
-			"as `approval_floor` is with `approval_percent`.",
-		"The defaults are filled in at publishing, so a later release changes no published policy. A new version is refused if an omission would loosen the previous one, or change `reasons_allowed`.",
+		"A policy is a YAML document. A key that it omits gets the default below, and the value `none` lifts a key. The defaults protect, and grant nothing: "+
+			"no SMS exemption, no return postage, and no approval above a quota or above a limit that the document gives. "+
+			"An omitted `amount_max` or customer limit brings its entry in `approval_rules`, and an omitted `approval_percent` brings `approval_floor`.",
+		"The defaults are filled in at publishing, so a later release changes no published policy. A new version is refused if an omission would loosen the previous one.",
 		"Quote amounts and percentages, and write amounts with all decimal places of the currency. Do not quote other numbers. Unknown and duplicate "+
-			"keys are errors, reported with their line and column. [policy.yaml](policy.yaml) explains every key, and has a marketplace's rules on eligibility beside the defaults.")
+			"keys are errors, reported with their line and column. [policy.yaml](policy.yaml) is the built-in policy with a marketplace's rules on eligibility, and explains every key.")
 	p.line("")
 	p.line("```yaml\n%s```", shortPolicy)
 	p.table([]string{"key", "type", "default", "description"}, [][]string{
@@ -33,12 +34,12 @@ func writePolicy(_ *input, pages map[string][]byte) error {
 		{code("currency"), "currency code", "required", "Currency of every amount in the policy, and of the wallets of its merchants."},
 	})
 	p.heading(2, "The built-in policy")
-	p.paragraph("A merchant that is registered without a policy gets `standard`. If nobody has published that when its first merchant opens the service, Amends publishes the built-in policy under that name: " +
-		"the defaults below, with agreement " + domain.DefaultAgreement + ". To change it, edit the output of `amends policy show standard` and publish that. " +
-		"`PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
-	p.paragraph("The built-in policy of each currency also has a name of its own, such as `builtin-USD`. A merchant gets that instead if `standard` is in another currency, or if the platform has changed that policy and not `standard`. " +
-		"Once the platform has published policies, and no `standard` in the merchant's currency is among them, a registration must name its policy.")
-	p.paragraph("All default maximums, and suggested quotas, are 10, 100 or 1,000 times as high in currencies with small units, such as JPY, KRW and VND. They are otherwise not converted: review them. Only CNY has default labels.")
+	p.paragraph("The built-in policy has the values of [policy.yaml](policy.yaml), with `closed_wallet_stops` and the agreement as its only rules under Eligibility. " +
+		"It is published at its first use as `builtin-CURRENCY`, such as `builtin-CNY`, and as `standard` if that name is unpublished when its first merchant opens the service. " +
+		"To change it, edit the output of `amends policy show --merchant ID` and publish that. `PUT /v1/policies/{policy}` accepts a policy file with `Content-Type: application/yaml`.")
+	p.paragraph("The console and the CLI register a merchant under `standard`. Over HTTP, one without a policy gets `standard` if that is published in its currency, unless only the built-in policy has been changed. " +
+		"Otherwise it gets the built-in policy, or is refused if the platform has published its own. A first `standard` is refused if no merchant has it, and some have the unchanged built-in policy.")
+	p.paragraph("All default maximums, and suggested quotas, are 10, 100 or 1,000 times as high in currencies with small units, such as JPY, KRW and VND. They are otherwise not converted: review them. Only CNY has built-in labels.")
 	section := ""
 	var rows [][]string
 	flush := func() {
