@@ -76,7 +76,7 @@ func (r *Runner) write(ctx context.Context, events <-chan Event, history eventst
 const (
 	quietBatch   = 8 // events of one payout, SMS included
 	quietPause   = 200 * time.Millisecond
-	eventPause   = time.Millisecond       // for each event of the last commit
+	eventPause   = 2 * time.Millisecond   // for each event of the last commit
 	maxPause     = 400 * time.Millisecond // outlasts most payouts, whose rows are then written once
 	readerMemory = 10 * time.Second       // for how long after a reader has waited another is expected
 )

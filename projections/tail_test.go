@@ -22,7 +22,7 @@ func TestPauseFollowsLoad(t *testing.T) {
 		{name: "after a reader", events: 5_000, reader: true, want: DefaultGather},
 		{name: "after a reader on a shared database", events: 5_000, dialect: postgresDialect, reader: true, want: DefaultGather},
 		{name: "heavy load on a shared database", events: 5_000, dialect: postgresDialect, want: maxPause},
-		{name: "light load on a shared database", events: 12, dialect: postgresDialect, want: 12 * time.Millisecond},
+		{name: "light load on a shared database", events: 12, dialect: postgresDialect, want: 24 * time.Millisecond},
 		{name: "fixed", events: 1, gather: time.Hour, want: time.Hour},
 	} {
 		r, err := NewRunner(nil, &DB{dialect: tc.dialect}, []*View{{Name: "v"}}, RunnerOptions{Gather: tc.gather})

@@ -15,7 +15,7 @@ const (
 	MaxShared = 64
 	// After a statement for a crowd, the next grows for gatherPause. Callers who come one by one never wait.
 	crowd       = 4
-	gatherPause = 4 * time.Millisecond
+	gatherPause = 8 * time.Millisecond
 	// stallLimit is how long a statement may hold up the next, since its connection may have gone silent.
 	stallLimit = 200 * time.Millisecond
 )
