@@ -80,8 +80,12 @@ func TestAgentChoosesTheArticle(t *testing.T) {
 	b, shop := s.BrowserAs(apitest.Agent), s.As(apitest.Platform).Merchant("m1")
 	b.Get(shell.Root+"/pay?order=tea-13").Lacks(t, `name="article"`)
 	asked := b.PressOn(b.Get(shell.Root+"/pay?order=tea-7"), "ask", "amount", "30.00", "reason", "quality", "article", "Coaster")
-	b.Get(shell.Root+"/pay?order=tea-7&case="+consoletest.PayoutAt(asked)+"-D1").Has(t, `value="Coaster" checked`)
-	no := strings.TrimPrefix(asked.At, shell.Root+"/records/")
+	disputed := s.Send(types.PayoutRequest{OrderNo: "tea-3", Money: apitest.CNY("1.00"), Reason: "other", Article: "Coaster"}, "PAID")
+	if _, err := shop.Contest(t.Context(), disputed, types.DisputeOpen{Why: "too little"}); err != nil {
+		t.Fatal(err)
+	}
+	b.Get(shell.Root+"/pay?order=tea-3&case="+disputed+"-D1").Has(t, `value="Coaster" checked`)
+	no := consoletest.PayoutAt(asked)
 	if got := s.Payout(no).Article; got != "Coaster" {
 		t.Fatalf("the payout is for %q", got)
 	}

@@ -56,7 +56,7 @@ var ActionRows = []actionRow{
 	{Page: "pay", Actions: "check not_received"},
 	{Page: "pay", Actions: "ask", PlayedBy: "paying again keeps the case", independent: "attaches each photo to the payout, which stands without them"},
 	{Page: "people", Actions: "invite renew reset remove"},
-	{Page: "platform", Actions: "register", PlayedBy: "an omitted policy is standard"},
+	{Page: "platform", Actions: "register", independent: "registers the merchant, and then invites its owner or takes that role; the merchant stands without that"},
 	{Page: "policies", Actions: "check publish"},
 	{Page: "policy", Actions: "limits reasons payee eligibility check publish"},
 	{Page: "privacy", Actions: "find export erase"},
