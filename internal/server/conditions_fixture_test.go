@@ -248,9 +248,9 @@ func (w *watched) openShop() {
 
 func (w *watched) registerShop() {
 	ctx := w.t.Context()
-	valueOf(w.api.PublishPolicy(ctx, "standard", testpolicy.Only(`{"sms_exempt_max":{"amount":"20.00","currency":"CNY"}}`)))
 	profile := types.MerchantProfile{Zone: "Asia/Shanghai", Currency: "CNY", Policy: "standard"}
 	valueOf(w.m1.Put(ctx, types.MerchantPut{Profile: profile, Owner: &types.Operator{ID: "boss", Phone: "13800138000"}}))
+	valueOf(w.api.PublishPolicy(ctx, "standard", testpolicy.Only(`{"sms_exempt_max":{"amount":"20.00","currency":"CNY"}}`)))
 	valueOf(w.m1.Credit(ctx, types.Movement{Money: yuan("500.00"), Reference: "bank-1"}))
 	valueOf(w.m1.OpenService(ctx, "1.1", asOwner))
 	valueOf(w.m1.SetSMSExemption(ctx, yuan("20.00"), asOwner))
