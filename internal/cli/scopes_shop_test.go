@@ -183,6 +183,9 @@ func TestCommandsOfAShopLeaveOthersAlone(t *testing.T) {
 	t.Cleanup(receiver.Close)
 	stocked := filepath.Join(t.TempDir(), "home")
 	policy := must(t, 0, "policy", "show", "--template", "--home", stocked)
+	standard := filepath.Join(t.TempDir(), "standard.yaml") // which an example of merchant register names by default
+	check(t, os.WriteFile(standard, []byte(policy), 0o600))
+	must(t, 0, "policy", "publish", standard, "--home", stocked)
 	toys := stockShop(t, stocked, policy, stockedShop{id: "toys", order: "toy-1", customer: "ann@example.com", phone: "13800131111"})
 	tea := stockShop(t, stocked, policy, stockedShop{id: "tea", order: "leaf-1", customer: "cy@example.com", phone: "13800132222"})
 	service := serveHome(t, datadir.Home(stocked))

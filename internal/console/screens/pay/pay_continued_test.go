@@ -44,6 +44,20 @@ func TestTypedOrderIsNotTypedAgain(t *testing.T) {
 	}
 }
 
+func TestPayAgainDoesNotDropAnotherCustomer(t *testing.T) {
+	t.Parallel()
+	s := consoletest.NewTypingShop(t)
+	s.AllowTypedOrders()
+	no := s.RequestOnTyped("7001", "lily", consoletest.FirstCard+", 林梅")
+	s.Must(s.Owner().Approve(t.Context(), no, ""))
+	s.AwaitStatus(no, "PAID")
+	s.GiveBack(no)
+	s.Amy.PressOn(s.Amy.PayAgain(no), "ask", "account", samePrefix+no, "customer_account", "emma").Has(t, `name="customer_account"`)
+	if replacement := s.Payout(no).ReplacedBy; replacement != "" {
+		t.Errorf("%s pays lily, although the form named emma", replacement)
+	}
+}
+
 func TestFollowUpFormSaysThatAnotherTabHasPaid(t *testing.T) {
 	t.Parallel()
 	for _, upheld := range []bool{false, true} {
