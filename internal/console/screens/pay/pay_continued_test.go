@@ -58,6 +58,14 @@ func TestPayAgainDoesNotDropAnotherCustomer(t *testing.T) {
 	}
 }
 
+func TestStoredOrderKeepsItsCustomer(t *testing.T) {
+	t.Parallel()
+	s := consoletest.NewSite(t)
+	form := s.BrowserAs(apitest.Agent).Get(shell.Root + "/pay?order=o1&customer_account=emma")
+	form.Has(t, `name="amount"`)
+	form.Lacks(t, `name="customer_account"`)
+}
+
 func TestFollowUpFormSaysThatAnotherTabHasPaid(t *testing.T) {
 	t.Parallel()
 	for _, upheld := range []bool{false, true} {
