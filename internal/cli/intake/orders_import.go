@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
@@ -181,10 +180,6 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, to c
 	progress, over := c.Progress(orders.Count, "orders")
 	r, err := send(ctx, to, progress)
 	over()
-	if lacksDryRun(err) {
-		c.Note("%s", c.Words.Say("orders.preview.cells"))
-		return cmp.Or(preview(c, in, orders.Zone, orders.Currency), incomplete(c, orders, nil))
-	}
 	if err != nil {
 		return err
 	}
@@ -198,12 +193,6 @@ func importOrders(ctx context.Context, s *call.Session, in *importer.Table, to c
 		return err
 	}
 	return incomplete(c, orders, r.BlockedWarnings(in))
-}
-
-// lacksDryRun reports whether a server of the previous release has refused to try orders.
-func lacksDryRun(err error) bool {
-	p, ok := errors.AsType[*client.Problem](err)
-	return ok && slices.ContainsFunc(p.Errors, func(m types.Mistake) bool { return m.Location == "query.dry_run" })
 }
 
 // incomplete returns the error of an import that skipped rows, or nil. It also warns a script of

@@ -4,15 +4,20 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/cli/call"
 	"github.com/amends-ledger/amends/internal/cli/print"
 	"github.com/amends-ledger/amends/internal/importer"
 )
 
-// preview lists the first rows as they were understood.
-func preview(c *call.Call, in *importer.Table, zone *time.Location, currency domain.Currency) error {
-	all, err := in.Preview(zone, currency)
+// previewBeside lists the first rows as they were understood, for verbs whose output is something else:
+// people see it, and scripts don't.
+func previewBeside(c *call.Call, in *importer.Table, zone *time.Location) error {
+	if c.Format != print.AsTable {
+		return nil
+	}
+	beside := *c
+	beside.Out = c.Err
+	all, err := in.Preview(zone, "")
 	if err != nil {
 		return err
 	}
@@ -26,21 +31,10 @@ func preview(c *call.Call, in *importer.Table, zone *time.Location, currency dom
 			{Key: "field", Title: "field", Value: func(u importer.PreviewCell) string { return u.Field }},
 			{Key: "taken", Title: "parsed as", Value: func(u importer.PreviewCell) string { return u.Taken }},
 		},
-	}).Show(&c.Printer); err != nil {
+	}).Show(&beside.Printer); err != nil {
 		return err
 	}
 	printNotes(c, in.EncodingNotes())
 	c.Note("%s", c.Words.Say("check.refused"))
 	return nil
-}
-
-// previewBeside is preview for verbs whose output is something else: people see it, and
-// scripts don't.
-func previewBeside(c *call.Call, in *importer.Table, zone *time.Location) error {
-	if c.Format != print.AsTable {
-		return nil
-	}
-	beside := *c
-	beside.Out = c.Err
-	return preview(&beside, in, zone, "")
 }
