@@ -259,7 +259,7 @@ func (l *Ledger) foldEvent(f *folder, st *state, rec *eventstore.Recorded) (err 
 	if err != nil {
 		return err
 	}
-	l.recordPoint(st, e, true)
+	l.recordPoint(st, e)
 	domain.Apply(st.m, e, meta, rec.Revision)
 	if _, ok := e.(domain.MerchantRegistered); ok {
 		st.born = rec.Position

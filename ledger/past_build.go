@@ -42,9 +42,8 @@ type recorder struct {
 	hasOpen bool // all open payouts are among seen
 }
 
-// recordPoint must precede applying e to the state. recalled says that what e affects in this very state has been
-// looked up: most of it is new, so it would be looked for in vain again.
-func (l *Ledger) recordPoint(st *state, e domain.Event, recalled bool) {
+// recordPoint must precede applying e to the state, and so needs the same records in memory.
+func (l *Ledger) recordPoint(st *state, e domain.Event) {
 	r, m, every := &st.points, st.m, l.pointEvery()
 	if m.Rev+1 < every { // folded from the first event
 		return
@@ -61,19 +60,14 @@ func (l *Ledger) recordPoint(st *state, e domain.Event, recalled bool) {
 	if !r.hasOpen && m.OpenPayouts <= PastOpen {
 		r.addOpen(m)
 	}
-	if l.addAffected(st, e, recalled) != nil {
+	if l.addAffected(st, e) != nil {
 		r.part = nil // a command must not fail for this: Past notices the gap, and folds the stream itself
 	}
 }
 
 // addAffected adds the records that an event reads or changes.
-func (l *Ledger) addAffected(st *state, e domain.Event, recalled bool) error {
+func (l *Ledger) addAffected(st *state, e domain.Event) error {
 	var room [8]domain.ColdKey
-	if !recalled {
-		if err := l.recallAll(st, func() []domain.ColdKey { return st.m.AppendAffected(room[:0], e) }); err != nil {
-			return err
-		}
-	}
 	affected := st.m.AppendAffected(room[:0], e)
 	keys := appendRead(affected, e)
 	if err := l.recall(st, keys[len(affected):]); err != nil {

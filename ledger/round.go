@@ -86,7 +86,7 @@ func (r *round) add(l *Ledger, t *task) error {
 		Follows: d.st.round == r.number,
 	})
 	for n, e := range d.events {
-		l.recordPoint(d.st, e, n == 0) // see WithRecords
+		l.recordPoint(d.st, e)
 		domain.Apply(d.st.m, e, d.meta, d.first+int64(n))
 		if _, ok := e.(domain.MerchantRegistered); ok {
 			d.st.born = unsettled
