@@ -12,9 +12,9 @@ import (
 	"time"
 
 	_ "github.com/jackc/pgx/v5/stdlib"
-	_ "modernc.org/sqlite"
 
 	"github.com/amends-ledger/amends/internal/dev/test/projtest"
+	"github.com/amends-ledger/amends/internal/storage/lite"
 	"github.com/amends-ledger/amends/projections"
 	"github.com/amends-ledger/amends/projections/exposure"
 	"github.com/amends-ledger/amends/projections/records"
@@ -117,7 +117,7 @@ func ignoreMissing(err error) error {
 // checkPlans looks everything up and has the engine explain how it finds it. used tells
 // whether a plan finds rows by a column, or by an index with such a name; scans tells that
 // it goes through a whole table.
-func checkPlans(t *testing.T, db *projections.DB, heard *[]asked, raw *sql.DB, explain func(q asked) string, used func(plan, by string) bool, scans func(plan string) bool) {
+func checkPlans(t *testing.T, db *projections.DB, heard *[]asked, explain func(asked) (string, error), used func(plan, by string) bool, scans func(plan string) bool) {
 	t.Helper()
 	for _, l := range lookups {
 		*heard = nil
@@ -129,25 +129,11 @@ func checkPlans(t *testing.T, db *projections.DB, heard *[]asked, raw *sql.DB, e
 			if strings.Contains(q.sql, "projection_generations") || strings.Contains(q.sql, "sqlite_master") || strings.Contains(q.sql, "information_schema") {
 				continue
 			}
-			rows, err := raw.Query(explain(q), q.args...)
+			plan, err := explain(q)
 			if err != nil {
 				t.Fatalf("%s: %v", q.sql, err)
 			}
-			columns, _ := rows.Columns()
-			fields := make([]any, len(columns))
-			for i := range fields {
-				fields[i] = new(any)
-			}
-			for rows.Next() {
-				if err := rows.Scan(fields...); err != nil {
-					t.Fatal(err)
-				}
-				plans += fmt.Sprintln(*fields[len(fields)-1].(*any))
-			}
-			if err := rows.Err(); err != nil {
-				t.Fatal(err)
-			}
-			rows.Close()
+			plans += plan
 		}
 		for _, by := range strings.Fields(l.by) {
 			if !used(plans, by) || scans(plans) {
@@ -155,6 +141,37 @@ func checkPlans(t *testing.T, db *projections.DB, heard *[]asked, raw *sql.DB, e
 			}
 		}
 	}
+}
+
+func sqlitePlan(conn *lite.Conn, q asked) (plan string, _ error) {
+	const detail = 3 // the column
+	lines, err := conn.Prepare("EXPLAIN QUERY PLAN " + q.sql)
+	if err != nil {
+		return "", err
+	}
+	defer lines.Close()
+	for {
+		if more, err := lines.Next(); !more {
+			return plan, err
+		}
+		plan += string(lines.Bytes(detail)) + "\n"
+	}
+}
+
+func postgresPlan(db *sql.DB, q asked) (plan string, _ error) {
+	lines, err := db.Query("EXPLAIN "+withDollars(q.sql), q.args...)
+	if err != nil {
+		return "", err
+	}
+	defer lines.Close()
+	for lines.Next() {
+		var line string
+		if err := lines.Scan(&line); err != nil {
+			return "", err
+		}
+		plan += line + "\n"
+	}
+	return plan, lines.Err()
 }
 
 // Whatever people look up is found by an index: it takes as long among a million payouts
@@ -171,12 +188,12 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 		if _, err := projections.Bulk(t.Context(), db, views(), samples(100)); err != nil {
 			t.Fatal(err)
 		}
-		raw, err := sql.Open("sqlite", path)
+		raw, err := lite.Open(lite.URI(path)) // which plans as the views' own connections do
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer raw.Close()
-		checkPlans(t, db, &heard, raw, func(q asked) string { return "EXPLAIN QUERY PLAN " + q.sql },
+		checkPlans(t, db, &heard, func(q asked) (string, error) { return sqlitePlan(raw, q) },
 			func(plan, by string) bool {
 				if strings.HasPrefix(by, "_") {
 					return strings.Contains(plan, by)
@@ -213,7 +230,7 @@ func TestLookupsHaveAnIndex(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		checkPlans(t, db, &heard, raw, func(q asked) string { return "EXPLAIN " + withDollars(q.sql) }, func(plan, by string) bool {
+		checkPlans(t, db, &heard, func(q asked) (string, error) { return postgresPlan(raw, q) }, func(plan, by string) bool {
 			if strings.HasPrefix(by, "_") {
 				return strings.Contains(plan, by)
 			}
