@@ -140,7 +140,8 @@ func (s *Sheet) collectColumns() (all []*Column) {
 	}
 	return slices.DeleteFunc(all, func(c *Column) bool {
 		isOfRemarks := c.Heading == "" || remarkHeading.MatchString(columns.Fold(c.Heading))
-		mayDeny := c.placeholder != "" && c.field == "" && !isOfRemarks && s.in.isBatch() // a dash is no approval
+		lacksApproval := c.placeholder != "" || approvalHeading.MatchString(columns.Fold(c.Heading)) // a dash is none
+		mayDeny := lacksApproval && c.field == "" && !isOfRemarks && s.in.isBatch()
 		return c.filled == 0 && !mayDeny && !s.in.expectsValues(c)
 	})
 }
@@ -174,10 +175,12 @@ func (in *Table) fieldOf(i int) string {
 	return ""
 }
 
-// These match the folded headings of free text, and of who has handled a row. They choose the form of a question.
+// These match the folded headings of free text, of approvals, and of who has handled a row. They take no row: they
+// raise a question, or choose its form.
 var (
-	remarkHeading = regexp.MustCompile(`[备備][注註]|[说說]明|留言|note|remark|comment`)
-	staffHeading  = regexp.MustCompile(`^(客服|[经經][手办辦]人?|(登[记記]|申[请請]|[处處]理|操作)人|handledby|agent|staff|who)$`)
+	remarkHeading   = regexp.MustCompile(`[备備][注註]|[说說]明|留言|note|remark|comment`)
+	approvalHeading = regexp.MustCompile(`[审審复復覆簽][核批]|批准|核准|同意|approv|review`)
+	staffHeading    = regexp.MustCompile(`^(客服|[经經][手办辦]人?|(登[记記]|申[请請]|[处處]理|操作)人|handledby|agent|staff|who)$`)
 )
 
 // classify reports false for a column that is read and understood.
@@ -219,7 +222,7 @@ func (s *Sheet) classify(c *Column) bool {
 	case c.Decides:
 		s.applyValues(c, isNamedNow)
 	case c.filled == 0:
-		c.Kind, c.Open, c.cells[c.placeholder] = Other, !isIgnored, c.empty
+		c.Kind, c.Open, c.cells[cmp.Or(c.placeholder, columns.Empty)] = Other, !isIgnored, c.empty
 	case c.field == "" && s.isRedundant(c, isIgnored):
 		c.Kind = Redundant
 	case c.empty > 0 && (isOfRemarks || !c.hasFew):
