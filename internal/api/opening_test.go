@@ -63,6 +63,19 @@ func TestMerchantWithoutAPolicyHasOneAtOnce(t *testing.T) {
 	w.wantMaximum("m2", "builtin-USD 200.00")
 }
 
+func TestPolicyInAnotherCurrencyStopsTheOpening(t *testing.T) {
+	t.Parallel()
+	const boss = "owner:m1:boss"
+	w, opening := newWorldWith(t, lazyRoutes), types.ServiceOpen{Agreement: "1.1"}
+	w.must(asPlatform, "PUT", "/v1/policies/standard", maximumOf("20.00"))
+	w.must(asPlatform, "PUT", m1, types.MerchantPut{
+		Profile: types.MerchantProfile{Zone: "UTC", Currency: "USD", Policy: "standard"}, Owner: &types.Operator{ID: "boss", Phone: "+8613800138000"},
+	})
+	w.fails(w.send(boss, "PUT", m1+"/service", opening), 400, "INVALID_REQUEST")
+	w.must(asPlatform, "PATCH", m1, `{"policy":"builtin-USD"}`)
+	w.must(boss, "PUT", m1+"/service", opening)
+}
+
 func TestFirstStandardMustReachAMerchant(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {

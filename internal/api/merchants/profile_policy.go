@@ -38,10 +38,8 @@ func (s *Handlers) choosePolicy(ctx context.Context, place, name string, c domai
 	}
 	standard, builtin := policy.TemplateName, defaults.BuiltinName(c)
 	switch {
-	case slices.Contains(fitting, name):
+	case slices.Contains(all, name): // one in another currency stops the opening and every payout
 		return name, nil
-	case slices.Contains(all, name):
-		return refuse("the policy " + name + " is not in " + string(c) + ";")
 	case name == standard && isNew && len(own) == 0: // its opening publishes it
 		return standard, nil
 	case name != "":
