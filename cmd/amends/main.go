@@ -10,6 +10,6 @@ import (
 
 // version is the number of the changelog's first section. The Makefile reads it from this line, and
 // make release VERSION=… overrides it.
-var version = "0.12.0"
+var version = "0.13.0"
 
 func main() { os.Exit(cli.Main(version)) }

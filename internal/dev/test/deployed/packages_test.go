@@ -48,7 +48,7 @@ func commands(t *testing.T, page, heading string, nth int, version string) (line
 	if len(blocks) < 2*nth+1 {
 		t.Fatalf("%s has no block %d behind %s", page, nth, heading)
 	}
-	named := strings.NewReplacer("0.12.0", version, "amd64", runtime.GOARCH)
+	named := strings.NewReplacer("0.13.0", version, "amd64", runtime.GOARCH)
 	for line := range strings.Lines(named.Replace(blocks[2*nth-1])) {
 		if line = strings.TrimSpace(line); line != "" {
 			lines = append(lines, "cd /srv && "+line)
