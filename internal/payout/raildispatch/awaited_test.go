@@ -81,6 +81,16 @@ func TestNothingIsCancelledForAReplacementThatIsHeldBack(t *testing.T) {
 	equal(t, "awaited", r.awaited(), "")
 }
 
+func TestReplacementWithoutAnAccountAwaitsOnlyItsCustomer(t *testing.T) {
+	t.Parallel()
+	r := newReplacing(t)
+	m := r.w.State("m1")
+	m.Payouts[r.second].Claim = &domain.Claim{Kind: domain.ClaimAccount}
+	equal(t, "awaited", Awaited(m, m.Payouts[r.second]), nil)
+	m.Payouts[r.second].Claim.Rail = "bank"
+	equal(t, "awaited once it is claimed", Awaited(m, m.Payouts[r.second]), m.Payouts[r.first])
+}
+
 func TestPersonEndsTheWait(t *testing.T) {
 	t.Parallel()
 	for provider, reply := range map[domain.ProviderState]any{domain.ProviderNoAnswer: errDown, domain.ProviderPending: isPending} {
@@ -134,6 +144,14 @@ func TestReplacementIsNotSentAgainBesideAnOpenTransfer(t *testing.T) {
 	r.restarted("query ask cancel ask RecordFailed pay RecordPaid done", isMissing, isConfirming, heard, isCancelled, isPaid)
 }
 
+func TestRefusedReplacementStillWaitsForAnOpenTransfer(t *testing.T) {
+	t.Parallel()
+	r := newReplacing(t)
+	r.submitUnsent()
+	r.give(processor, refusedOnce(r.second))
+	r.restarted("query ask !NOT_RESENT again", isMissing, isPending)
+}
+
 // asFirst turns to the job of the first payout, whose replacement is at its provider.
 func (r *replacing) asFirst() {
 	r.submitUnsent()
@@ -164,6 +182,14 @@ func TestTransferIsCancelledOnceItsPromiseIsPaid(t *testing.T) {
 	r.give(processor, domain.RecordPaid{Payout: r.second})
 	r.restarted("ask cancel ask RecordFailed done", isConfirming, heard, isCancelled)
 	equal(t, "the first payout", r.state(r.first), domain.Failed)
+}
+
+func TestTransferThatHasArrivedIsNotCancelled(t *testing.T) {
+	t.Parallel()
+	r := newReplacing(t)
+	r.asFirst()
+	r.give(processor, domain.RecordPaid{Payout: r.second})
+	r.restarted("ask RecordPaid done", isPaid)
 }
 
 func TestReplacedPayoutDoesNotAskForAnotherAccount(t *testing.T) {
