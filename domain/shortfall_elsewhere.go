@@ -48,9 +48,6 @@ func (m *Merchant) useRecords(e DisputeSettled) {
 			o.Payouts[i].Elsewhere = &used
 		}
 	}
-	if o.Open == 0 {
-		m.idle(ColdOrder, e.OrderNo, &o.resident)
-	}
 }
 
 // checkWithdrawable refuses to withdraw a record that has paid a rest, until a case looks after that customer again.

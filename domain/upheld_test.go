@@ -271,6 +271,21 @@ func TestWaitingRestStopsAfterALaterCase(t *testing.T) {
 	}
 }
 
+func TestRestWithinTheLimitsOutlastsALaterCase(t *testing.T) {
+	t.Parallel()
+	w := newChainWorld(t, Policy{OrderCountMax: 2})
+	no := w.payoutIn("paid")
+	uphold := func(n int, followUp string) {
+		w.do(OpenDispute{Payout: no, Kind: DisputeUnderpaid, Claimed: yuan(15)}, byPlatform)
+		w.do(ResolveDispute{Payout: no, Dispute: DisputeID(no, n), Outcome: DisputeUpheld, FollowUp: followUp, Reason: "checked"}, byPlatform)
+	}
+	uphold(1, "")
+	rest := w.payoutIn("code", naming(no), ofAmount(15))
+	uphold(2, NoFollowUp)
+	w.advance(rest, "authorized")
+	expect(t, "its state", w.m.Payouts[rest].State, Authorized)
+}
+
 func TestRestThatAnEarlierReleaseRefusedStaysRefused(t *testing.T) {
 	t.Parallel()
 	w, no := fullOrder(t, DisputeUnderpaid, 15, byPlatform, byPlatform)
