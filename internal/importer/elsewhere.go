@@ -149,7 +149,7 @@ func (e *Elsewhere) readRows() {
 		if daysMayDecide && r.Text("paid_at") == "" && heading != "" && heading != "paid_at" { // our own heading is documented as optional
 			r.Remarks = append(r.Remarks, r.Say("elsewhere.row.undated", "heading", columns.OneLine(heading)))
 		}
-		if record.Note != "" && r.Remarks == nil && r.of.soundsContrary(record.Note) {
+		if r.Remarks == nil && r.of.soundsContrary(record.Note) {
 			r.Remarks = []string{r.Say("batch.remark", "heading", columns.OneLine(r.of.Heading("note")), "text", inQuotes(record.Note))}
 		}
 		row.ownRemarks = len(r.Remarks)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/amends-ledger/amends/domain"
 	"github.com/amends-ledger/amends/internal/importer"
 	"github.com/amends-ledger/amends/internal/text/texts"
 )
@@ -104,6 +105,32 @@ func TestMonthThatIsNotMarkedYet(t *testing.T) {
 	if r := s.send(file, importing, "ignore=(sheet)", "pay=财务:已转"); r.Changed != 1 || r.Unpaid != 1 {
 		t.Errorf("%+v", r)
 	}
+}
+
+func TestSheetWithoutDatesHasNoUndatedRow(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	file := s.workbook("a\n订单号,金额,打款日期\no1,1,11月3日", "b\n订单号,金额\no2,2")
+	if asked := s.asks(file, "ignore=(sheet)"); asked != "" {
+		t.Error(asked)
+	}
+}
+
+func TestAmountThatIsMergedOverTwoOrdersDropsNeither(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	for second, failures := range map[string]int{"o1": 0, "o2": 1} {
+		if r := s.send(s.workbook("a B2:B3\n订单号,金额\no1,5\n"+second), importing); len(r.Failures) != failures {
+			t.Errorf("with %s: %+v", second, r)
+		}
+	}
+}
+
+func TestRowIsRecordedWithoutAPaymentNumberThatIsTooLong(t *testing.T) {
+	t.Parallel()
+	s := openPastShop(t)
+	s.send("订单号,金额,流水号\no1,5,"+strings.Repeat("A", domain.MaxReferenceBytes+1), importing)
+	s.wantCompensated("o1", "5.00")
 }
 
 func TestNameOfTheOnlySheetIsAskedAboutIfItSaysOtherwise(t *testing.T) {

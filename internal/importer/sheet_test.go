@@ -183,12 +183,14 @@ func TestIgnoredColumnThatNowRepeatsItsOrdersIsNotAskedAbout(t *testing.T) {
 
 func TestRemarkInAnIgnoredColumnIsAskedAboutOnceEveryRowHasIt(t *testing.T) {
 	t.Parallel()
-	l := answer(t, "ignore=甲")
-	_, b, _, _ := outcomeWith(t, withColumn("甲", "别打,"), Options{Mapping: l, SkipLines: flagged("2")}, Terms{})
-	b.Remember(l)
-	l.Name = "mine"
-	if _, told, stopped := outcomeOf(t, withColumn("甲", "别打"), Options{Mapping: l}); !stopped {
-		t.Error(told)
+	for _, remark := range []string{"别打", "1月3日"} {
+		l := answer(t, "ignore=甲")
+		_, b, _, _ := outcomeWith(t, withColumn("甲", remark+","), Options{Mapping: l, SkipLines: flagged("2")}, Terms{})
+		b.Remember(l)
+		l.Name = "mine"
+		if _, told, stopped := outcomeOf(t, withColumn("甲", remark), Options{Mapping: l}); !stopped {
+			t.Errorf("%s: %s", remark, told)
+		}
 	}
 }
 
@@ -210,6 +212,13 @@ func TestRowThatAnAnswerLeftOutGetsNoAdvice(t *testing.T) {
 		if !strings.Contains(told, "“驳回”") || strings.Contains(told, "pay=") != (c.advice != "") || !strings.Contains(told, c.advice) {
 			t.Errorf("%+v: %s", c, told)
 		}
+	}
+}
+
+func TestEachCodeOfAStatusHasAnAnswerOfItsOwn(t *testing.T) {
+	t.Parallel()
+	if _, told, _ := outcomeOf(t, withColumn("状态", "2,3"), Options{}); !strings.Contains(told, "pay=状态:2") || !strings.Contains(told, "pay=状态:3") {
+		t.Error(told)
 	}
 }
 
@@ -348,6 +357,15 @@ func TestOnlyAWholeStatusMarksARowAsPaid(t *testing.T) {
 				t.Errorf("%s: %+v", status, b.Rows[0])
 			}
 		}
+	}
+}
+
+// Under another heading, it may be the buyer who has paid.
+func TestOnlyTheStatusMarksARowAsPaid(t *testing.T) {
+	t.Parallel()
+	_, b, told, _ := outcomeWith(t, withColumn("甲", "同意,已付款"), Options{Mapping: answer(t, "pay=甲:同意")}, Terms{})
+	if r := b.Rows[1]; r.Paid || r.IsTaken() || !strings.Contains(told, "“已付款”") {
+		t.Errorf("%+v: %s", r, told)
 	}
 }
 
