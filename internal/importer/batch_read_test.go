@@ -55,6 +55,7 @@ func TestBatchPassesOverNothing(t *testing.T) {
 		{"a total that does not add up", head + "\no1,3,运费\n合计,9,", "", asks},
 		{"a divider", head + "\no1,3,运费\n以下已打款,,\no2,4,运费", "", asks},
 		{"an answered divider", head + "\no1,3,运费\n第二周,,\no2,4,运费", "ignore=3:3", "o1 o2"},
+		{"a divider of two words", head + "\no1,3,运费\nBelow,,paid\no2,4,运费", "", asks},
 		{"a divider beside statuses", head + ",状态\no1,3,运费,待打款\n以下暂缓,,等确认,\no2,4,运费,待打款", "", asks},
 		{"statuses", head + ",状态\no1,3,运费,待打款\no2,3,运费,待审核\no3,3,运费,\no4,much,,已打款", "", "o1"},
 		{"a status of none", head + ",状态\no1,3,运费,无", "", "sheet.value"},
