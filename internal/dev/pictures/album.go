@@ -18,7 +18,7 @@ import (
 const retailYear = "/console/report?merchant=United+Kingdom&from=2010-12-01&to=2011-12-31&by=item"
 
 // album is the pictures of the documents. Those of the year of real orders are the same each
-// time; of what is of today the times are set, see still.
+// time; the sample shop's show the day on which they were taken.
 var album = []shot{
 	{name: "home", as: "owner", page: "/console/home"},
 	{name: "home-zh", as: "owner", page: "/console/home", lang: "zh-Hans"},

@@ -57,14 +57,10 @@ type shot struct {
 	act func(context.Context, *camera) error
 }
 
-// still sets what differs from one day to the next, the times of today and the number of a
-// payout, and takes the focus from the field that was typed in.
+// still sets the numbers of payouts, which differ in each run, and takes the focus from the field that was typed in.
+// Times stay, because the sample shop's earlier days follow today's.
 const still = `(() => {
 	const today = Date.now() - 3 * 24 * 3600 * 1000;
-	document.querySelectorAll('main time').forEach((t) => { if (Date.parse(t.dateTime) > today) t.textContent = '2026-03-02 09:30'; });
-	for (const texts = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT); texts.nextNode();) {
-		texts.currentNode.data = texts.currentNode.data.replace(/\d{4}-\d\d-\d\d \d\d:\d\d(?= \+08:00)/, '2026-03-02 09:30'); // in a sentence
-	}
 	const title = document.querySelector('h1');
 	title.textContent = title.textContent.replace(/P[0-9A-Z]{20}/, 'P2V7K9M4X1QRT8WY6ZJ3N');
 	document.querySelectorAll('main tbody a').forEach((a, i) => { // of today: the year of real orders has its own numbers
