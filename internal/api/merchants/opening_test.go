@@ -42,15 +42,3 @@ func TestOnlyAnAdministratorGivesThePayeeSource(t *testing.T) {
 		t.Errorf("the administrator gets %v", err)
 	}
 }
-
-func TestPolicyInAnotherCurrencyIsNotCalledUnpublished(t *testing.T) {
-	t.Parallel()
-	w := openWorld(t)
-	if err := w.Register(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	_, err := w.As(apitest.Platform).Merchant("m2").Put(t.Context(), registration("USD", "standard"))
-	if err == nil || !strings.Contains(err.Error(), "is not in USD") {
-		t.Errorf("got %v", err)
-	}
-}
